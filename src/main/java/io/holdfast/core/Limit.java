@@ -37,6 +37,7 @@ public enum Limit {
     DEDUPLICATION_IDS(WhenFull.REJECTS, "the end of the deduplication window"),
     SETTLED_RECEIPTS(WhenFull.RECYCLES, "later settlements"),
     GROUP_RATES(WhenFull.REJECTS, "expiry"),
+    PAUSED_GROUPS(WhenFull.REJECTS, "resuming message groups"),
     TOPIC_SUBSCRIPTIONS(WhenFull.REJECTS, "deleting subscriptions"),
     TEMPORARY_SUBSCRIPTIONS(WhenFull.REJECTS, "deleting subscriptions, or the end of their sessions"),
     TEMPORARY_QUEUES(WhenFull.REJECTS, "deleting queues, or the end of their session"),

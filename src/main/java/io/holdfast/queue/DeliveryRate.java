@@ -1,5 +1,6 @@
 package io.holdfast.queue;
 
+import java.math.BigInteger;
 import io.holdfast.core.Bounds;
 
 /**
@@ -39,6 +40,15 @@ public record DeliveryRate(int count, long perMillis, int burst) {
     /** The number of deliveries that are allowed now. */
     public int allowance(long schedule, long nowMillis) {
         return Math.clamp(burst - Math.ceilDiv(schedule - nowMillis * MICROS_PER_MILLI, intervalMicros()), 0, burst);
+    }
+
+    /** Converts the schedule of another rate, so that the same number of deliveries is used, up to the whole burst. */
+    public long carryOver(DeliveryRate previous, long schedule, long nowMillis) {
+        long now = nowMillis * MICROS_PER_MILLI;
+        var used = BigInteger.valueOf(Math.max(0, schedule - now))
+                .multiply(BigInteger.valueOf(intervalMicros()))
+                .divide(BigInteger.valueOf(previous.intervalMicros()));
+        return now + used.min(BigInteger.valueOf(burst * intervalMicros())).longValueExact();
     }
 
     /** Rounded up, so that the rate is never exceeded. */

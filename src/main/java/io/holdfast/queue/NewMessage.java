@@ -1,5 +1,6 @@
 package io.holdfast.queue;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Bounds;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Text;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param deduplicationId a second message with this id within the queue's deduplication window is dropped as a
  *     duplicate; null for no deduplication
  * @param fingerprint hash of the message, so that a different message under the same deduplication id is rejected
- * @param priority 0 to 9, higher ones first; a message of a group has 0
+ * @param priority 0 to 9, higher ones first; in a group, it applies only within that group
  * @param delayMillis for how long the message cannot be received
  * @param ttlMillis time to live, counted from when the message can be received; 0 for the queue's setting
  * @param payload body, content type and attributes; opaque to the state machine
@@ -25,13 +26,11 @@ public record NewMessage(
         int priority,
         long delayMillis,
         long ttlMillis,
-        Payload payload) {
+        Payload payload)
+        implements FeatureBound {
 
     public NewMessage {
-        if (group != null) {
-            Bounds.check("the length of a group", group.length(), 1, QueueLimits.GROUP_LENGTH_MAX);
-            Text.check("a group", group);
-        }
+        QueueLimits.checkGroup(group);
         if (deduplicationId != null) {
             Bounds.check(
                     "the length of a deduplication id",
@@ -41,13 +40,23 @@ public record NewMessage(
             Text.check("a deduplication id", deduplicationId);
         }
         Bounds.check("priority", priority, 0, QueueLimits.PRIORITY_MAX);
-        if (group != null && priority != 0) {
-            throw new IllegalArgumentException(
-                    "a message in a group cannot have a priority, because groups are ordered; omit one of them");
-        }
         Bounds.checkMillis("delay", delayMillis, 0, QueueLimits.DELAY_MILLIS_MAX);
         Bounds.checkMillis("ttl", ttlMillis, 0, QueueLimits.TTL_MILLIS_MAX);
         Bounds.check("the size of a message", payload.bytes().length, 0, QueueLimits.PAYLOAD_BYTES_MAX);
+    }
+
+    /** Whether the message is meant to overtake others of its group, which requires unordered groups. */
+    public boolean hasPriorityInGroup() {
+        return group != null && priority != 0;
+    }
+
+    @Override
+    public int featureLevel() {
+        return hasPriorityInGroup() ? ISOLATION : FIRST;
+    }
+
+    public NewMessage withoutPriority() {
+        return new NewMessage(group, deduplicationId, fingerprint, 0, delayMillis, ttlMillis, payload);
     }
 
     public NewMessage withTtl(long millis) {

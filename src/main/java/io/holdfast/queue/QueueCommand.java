@@ -160,7 +160,7 @@ public sealed interface QueueCommand extends MessagingCommand {
 
     /**
      * Changes the delay or the priority of a message that is ready or delayed. The rest of its time to live counts from
-     * when it can be received. A message of a group keeps its place in the group, and has no priority.
+     * when it can be received. A message of an ordered group keeps its place, and has no priority.
      *
      * @param delayMillis from now; negative leaves it as it is
      * @param priority negative leaves it as it is
@@ -181,10 +181,22 @@ public sealed interface QueueCommand extends MessagingCommand {
      * @param ageMillisMin only messages sent at least this long ago
      * @param upTo only messages up to this number, so that a purge ends although messages are still being sent; 0 for
      *     all
+     * @param group only messages of this group; null for all
      */
-    record Purge(Shard shard, List<MessageState> states, long ageMillisMin, long upTo) implements QueueCommand {
+    record Purge(
+            Shard shard,
+            List<MessageState> states,
+            long ageMillisMin,
+            long upTo,
+            @Since(FeatureBound.ISOLATION) @Nullable String group)
+            implements QueueCommand {
+
+        public Purge(Shard shard, List<MessageState> states, long ageMillisMin, long upTo) {
+            this(shard, states, ageMillisMin, upTo, null);
+        }
 
         public Purge {
+            QueueLimits.checkGroup(group);
             states = List.copyOf(states);
             Bounds.checkMillis("olderThan", ageMillisMin, 0, Long.MAX_VALUE);
         }
@@ -195,13 +207,15 @@ public sealed interface QueueCommand extends MessagingCommand {
      *
      * @param forMillis the pause ends after this time; 0 for a pause that lasts until it is changed
      * @param directions the directions to change; the other one keeps its state and its end
+     * @param group the message group to pause; null for the shard, whose pause is independent of those of its groups
      */
     record Pause(
             Shard shard,
             boolean sending,
             boolean receiving,
             long forMillis,
-            @Since(FeatureBound.RECLAMATION) Directions directions)
+            @Since(FeatureBound.RECLAMATION) Directions directions,
+            @Since(FeatureBound.ISOLATION) @Nullable String group)
             implements QueueCommand {
 
         public enum Directions {
@@ -211,10 +225,11 @@ public sealed interface QueueCommand extends MessagingCommand {
         }
 
         public Pause(Shard shard, boolean sending, boolean receiving, long forMillis) {
-            this(shard, sending, receiving, forMillis, Directions.BOTH);
+            this(shard, sending, receiving, forMillis, Directions.BOTH, null);
         }
 
         public Pause {
+            QueueLimits.checkGroup(group);
             Bounds.checkMillis("for", forMillis, 0, QueueLimits.DELAY_MILLIS_MAX);
         }
     }
@@ -251,6 +266,26 @@ public sealed interface QueueCommand extends MessagingCommand {
             Bounds.check("sharedBy", sharedBy, 0, QueueLimits.SHARDS_MAX);
         }
     }
+
+    /**
+     * Redrives the given dead letters in one step, independently of a running {@link Redrive}.
+     *
+     * @param task the name of the redrive in its events
+     */
+    record RedriveMessages(Shard shard, String task, List<MessageNumber> messages) implements QueueCommand, FeatureBound {
+
+        public RedriveMessages {
+            messages = List.copyOf(messages);
+            Bounds.check("the number of ids", messages.size(), 1, QueueLimits.BATCH_MAX);
+        }
+
+        @Override
+        public int featureLevel() {
+            return ISOLATION;
+        }
+    }
+
+    record MessageNumber(long value) {}
 
     /** Stops a redrive task. Messages that it has returned stay in the queue. */
     record CancelRedrive(Shard shard, String task) implements QueueCommand {}

@@ -1,5 +1,8 @@
 package io.holdfast.queue;
 
+import io.holdfast.core.Bounds;
+import org.jspecify.annotations.Nullable;
+import io.holdfast.core.Text;
 /**
  * Limits of queue commands. They are part of the log format and must not change: every node has to accept what is in
  * any log.
@@ -78,7 +81,17 @@ public final class QueueLimits {
     /** Message groups whose rate a shard tracks at a time. */
     public static final int RATED_GROUPS_MAX = 100_000;
 
+    /** Message groups of a shard that are paused at a time. */
+    public static final int PAUSED_GROUPS_MAX = 1_000;
+
     private QueueLimits() {}
+
+    static void checkGroup(@Nullable String group) {
+        if (group != null) {
+            Bounds.check("the length of a group", group.length(), 1, GROUP_LENGTH_MAX);
+            Text.check("a group", group);
+        }
+    }
 
     static void checkLength(String what, int length, int most) {
         if (length > most) {

@@ -1,5 +1,7 @@
 package io.holdfast.queue;
 
+import io.holdfast.core.FeatureBound;
+import io.holdfast.core.Since;
 import io.holdfast.core.Bounds;
 import io.holdfast.core.RemoteQuery;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +12,15 @@ public sealed interface QueueQuery<A extends QueueQueryResult> extends RemoteQue
     Shard shard();
 
     record OfShard(Shard shard) implements QueueQuery<QueueQueryResult.ShardView> {}
+
+    /** The consumers of the oldest {@link QueueLimits#SCAN_MAX} deliveries that are not settled. */
+    record Holders(Shard shard) implements QueueQuery<QueueQueryResult.HolderCounts>, FeatureBound {
+
+        @Override
+        public int featureLevel() {
+            return ISOLATION;
+        }
+    }
 
     /** One message, with its payload. */
     record OfMessage(Shard shard, long message) implements QueueQuery<QueueQueryResult.Messages> {}
@@ -35,8 +46,22 @@ public sealed interface QueueQuery<A extends QueueQueryResult> extends RemoteQue
         }
     }
 
-    /** A page of groups in the order of their names. */
-    record Groups(Shard shard, String after, int limit) implements QueueQuery<QueueQueryResult.GroupViews> {
+    /** A page of the groups whose names follow {@code after}. */
+    record Groups(Shard shard, String after, int limit, @Since(FeatureBound.ISOLATION) Selection selection)
+            implements QueueQuery<QueueQueryResult.GroupViews> {
+
+        public enum Selection {
+            /** The groups that have messages other than dead letters, by name. */
+            ALL,
+            /** The paused groups, by name. */
+            PAUSED,
+            /** The groups with the most ready messages among those that one query scans. */
+            LARGEST
+        }
+
+        public Groups(Shard shard, String after, int limit) {
+            this(shard, after, limit, Selection.ALL);
+        }
 
         public Groups {
             Bounds.check("limit", limit, 1, QueueLimits.PAGE_MAX);
@@ -44,8 +69,7 @@ public sealed interface QueueQuery<A extends QueueQueryResult> extends RemoteQue
     }
 
     /**
-     * The longest wait in the blocked groups of one page of groups. For the local replica only, because nodes below
-     * feature level 5 cannot decode it.
+     * The longest wait in the blocked groups of one page of groups. Nodes below feature level 5 cannot decode it.
      */
     record OldestBlocked(Shard shard, String after) implements QueueQuery<QueueQueryResult.BlockedAge> {}
 

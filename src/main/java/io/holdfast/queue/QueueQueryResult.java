@@ -23,6 +23,7 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
      * @param redrive the running redrive; null if there is none
      * @param lastRedrive the redrive that ended last; null if none has
      * @param flow null until the shard follows the rules of {@link FeatureBound#RECLAMATION}
+     * @param full whether a limit of messages or bytes is reached, or the latest message still does not fit
      */
     record ShardView(
             boolean exists,
@@ -43,7 +44,9 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
             @Nullable RedriveView redrive,
             Counts counts,
             @Since(FeatureBound.REVISED_RULES) @Nullable EndedRedrive lastRedrive,
-            @Since(FeatureBound.TOPICS) @Nullable Flow flow)
+            @Since(FeatureBound.TOPICS) @Nullable Flow flow,
+            @Since(FeatureBound.ISOLATION) boolean full,
+            @Since(FeatureBound.ISOLATION) int pausedGroups)
             implements QueueQueryResult {}
 
     /**
@@ -149,22 +152,39 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
         }
     }
 
-    /** @param blocked whether no message of the group can be received now */
+    /**
+     * @param blocked whether no message of the group can be received now
+     * @param oldestMillis how long its first ready message has waited; the longest such time of all priorities
+     */
     record GroupView(
             String group,
             long ready,
             long inFlight,
             long delayed,
             boolean blocked,
-            @Since(FeatureBound.TOPICS) @Nullable Waiting waiting) {}
+            @Since(FeatureBound.TOPICS) @Nullable Waiting waiting,
+            @Since(FeatureBound.ISOLATION) long dead,
+            @Since(FeatureBound.ISOLATION) long oldestMillis,
+            @Since(FeatureBound.ISOLATION) boolean sendingPaused,
+            @Since(FeatureBound.ISOLATION) boolean receivingPaused) {}
 
     /**
-     * The age of the oldest ready message that waits behind an unfinished delivery of its group.
+     * The age of the oldest ready message whose group cannot deliver, except behind a sender's delay.
      *
      * @param millis 0 if there is no such message
      * @param next the group after which the next page begins; empty if this is the last
      */
     record BlockedAge(long millis, String next) implements QueueQueryResult {}
+
+    record HolderCounts(List<HolderCount> holders) implements QueueQueryResult {
+
+        public HolderCounts {
+            holders = List.copyOf(holders);
+        }
+    }
+
+    /** @param consumer empty for the consumers that gave no name */
+    record HolderCount(String consumer, int inFlight) {}
 
     /** The payloads of the messages of a {@link QueueResult.Delivered}, in its order. */
     record Payloads(List<Body> bodies) implements QueueQueryResult {

@@ -125,13 +125,34 @@ public sealed interface QueueResult extends Result {
 
     record Redriving(String task) implements QueueResult {}
 
+    /** One outcome for each message of a {@link QueueCommand.RedriveMessages}, in the same order. */
+    record Redriven(List<RedriveOutcome> messages) implements QueueResult {
+
+        public Redriven {
+            messages = List.copyOf(messages);
+        }
+
+        @Override
+        public int parts() {
+            return messages.size();
+        }
+    }
+
+    enum RedriveOutcome {
+        REDRIVEN,
+        UNKNOWN,
+        NOT_DEAD,
+        /** A pending message holds its deduplication id. */
+        ID_HELD
+    }
+
     record RedriveCancelled(int messages) implements QueueResult {}
 
     record Refused(Reason reason) implements QueueResult {
 
         @Override
         public boolean isTemporary() {
-            return reason == Reason.PAUSED || reason == Reason.TOO_MANY_IN_FLIGHT;
+            return reason == Reason.PAUSED || reason == Reason.TOO_MANY_IN_FLIGHT || reason == Reason.PAUSED_GROUPS_MAX;
         }
     }
 
@@ -150,7 +171,7 @@ public sealed interface QueueResult extends Result {
         IN_FLIGHT,
         /** A dead message can be redriven, not rescheduled. */
         DEAD,
-        /** A message of a group has no priority. */
+        /** A message of an ordered group has no priority. */
         GROUPED,
         /** Receiving is paused. */
         PAUSED,
@@ -158,7 +179,9 @@ public sealed interface QueueResult extends Result {
         TOO_MANY_IN_FLIGHT,
         /** Another redrive is running. */
         REDRIVE_BUSY,
-        NO_REDRIVE
+        NO_REDRIVE,
+        /** The limit of paused groups is reached. */
+        PAUSED_GROUPS_MAX
     }
 
     /**
@@ -189,7 +212,13 @@ public sealed interface QueueResult extends Result {
         /** Sending is paused. */
         PAUSED,
         /** A publication was accepted, but no queue has it: none matched, or all skipped it. */
-        NOT_COPIED;
+        NOT_COPIED,
+        /** The limit of messages in the group is reached. */
+        GROUP_FULL,
+        /** Sending to the group is paused. */
+        GROUP_PAUSED,
+        /** The message has a priority, but its group is ordered. */
+        GROUP_ORDERED;
 
         public boolean isAccepted() {
             return this == SENT || this == DUPLICATE || this == NOT_COPIED;
@@ -197,7 +226,7 @@ public sealed interface QueueResult extends Result {
 
         /** Whether the same message may be accepted later. */
         public boolean isTemporary() {
-            return !isAccepted() && this != ID_REUSED;
+            return !isAccepted() && this != ID_REUSED && this != GROUP_ORDERED;
         }
     }
 

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  *     groups
  * @param rate the limit on deliveries of the queue; null for none
  * @param groupRate the limit on deliveries of each group; null for none
+ * @param groupMessagesMax the maximum number of messages in each group, dead ones included; 0 for no limit
  */
 public record QueueSettings(
         int shards,
@@ -54,7 +55,12 @@ public record QueueSettings(
         @Since(FeatureBound.TOPICS) @Nullable SessionId session,
         @Since(FeatureBound.TOPICS) int groupConcurrency,
         @Since(FeatureBound.TOPICS) @Nullable DeliveryRate rate,
-        @Since(FeatureBound.TOPICS) @Nullable DeliveryRate groupRate) {
+        @Since(FeatureBound.TOPICS) @Nullable DeliveryRate groupRate,
+        @Since(FeatureBound.ISOLATION) long groupMessagesMax) {
+
+    /** Explains why a queue with ordered groups rejects a message that has a group and a priority. */
+    public static final String ORDERED_GROUPS = "a message in a group cannot have a priority, because the groups of"
+            + " the queue are ordered; omit one of them, or use a queue with \"groupConcurrency\"";
 
     /** How long a deduplication id stays in use. */
     public enum DeduplicationMode {
@@ -144,7 +150,8 @@ public record QueueSettings(
                 null,
                 0,
                 null,
-                null);
+                null,
+                0);
     }
 
     public QueueSettings {
@@ -162,6 +169,7 @@ public record QueueSettings(
         Bounds.check("inFlightMax", inFlightMax, 1, QueueLimits.IN_FLIGHT_MAX);
         Bounds.checkMillis("keepDead", deadMillis, 0, QueueLimits.TTL_MILLIS_MAX);
         Bounds.check("groupConcurrency", groupConcurrency, 0, QueueLimits.IN_FLIGHT_MAX);
+        Bounds.check("groupMessagesMax", groupMessagesMax, 0, QueueLimits.MESSAGES_MAX);
         if (shards > 1 && (subscription != null || rate != null)) {
             throw new IllegalArgumentException(
                     "\"" + (rate != null ? "rate" : "topic") + "\" requires a queue with one shard, not " + shards);
@@ -178,6 +186,18 @@ public record QueueSettings(
 
     public boolean hasOrderedGroups() {
         return groupConcurrency == 0;
+    }
+
+    /**
+     * Returns the message.
+     *
+     * @throws IllegalArgumentException if its priority contradicts the order of its group
+     */
+    public NewMessage checkPriority(NewMessage message) {
+        if (message.hasPriorityInGroup() && hasOrderedGroups()) {
+            throw new IllegalArgumentException(ORDERED_GROUPS);
+        }
+        return message;
     }
 
     /** The time to live for a message that should not expire: the maximum if 0 would select the queue's default. */

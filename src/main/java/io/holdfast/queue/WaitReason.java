@@ -12,5 +12,7 @@ public enum WaitReason {
     /** An earlier message of its ordered group is delayed. */
     GROUP_DELAY,
     GROUP_CONCURRENCY,
-    GROUP_RATE
+    GROUP_RATE,
+    /** Receiving from its group is paused. */
+    GROUP_PAUSED
 }

@@ -12,6 +12,7 @@ public final class SettingsVariant {
     private int concurrency;
     private @Nullable DeliveryRate rate;
     private @Nullable DeliveryRate groupRate;
+    private long groupMessagesMax;
 
     public static SettingsVariant settings() {
         return new SettingsVariant();
@@ -46,6 +47,11 @@ public final class SettingsVariant {
         return this;
     }
 
+    public SettingsVariant groupMessagesMax(long limit) {
+        groupMessagesMax = limit;
+        return this;
+    }
+
     public QueueSettings build() {
         return of(QueueSettings.DEFAULT);
     }
@@ -71,6 +77,7 @@ public final class SettingsVariant {
                 session,
                 concurrency,
                 rate,
-                groupRate);
+                groupRate,
+                groupMessagesMax);
     }
 }

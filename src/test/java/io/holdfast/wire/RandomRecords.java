@@ -123,7 +123,8 @@ final class RandomRecords {
                 isPlain ? null : next(SessionId.class),
                 isPlain ? 0 : random.nextInt(100),
                 isPlain ? null : next(DeliveryRate.class),
-                isPlain ? null : next(DeliveryRate.class));
+                isPlain ? null : next(DeliveryRate.class),
+                isPlain ? 0 : random.nextLong(QueueLimits.MESSAGES_MAX));
     }
 
     private @Nullable Object value(RecordComponent component) {

@@ -101,6 +101,6 @@ record MirrorRow(
         long delay = Math.clamp(deliverMillis - nowMillis, 0, QueueLimits.DELAY_MILLIS_MAX);
         long ttl =
                 expiresMillis == 0 ? 0 : Math.clamp(expiresMillis - nowMillis - delay, 1, QueueLimits.TTL_MILLIS_MAX);
-        return new NewMessage(group, null, 0, group == null ? priority : 0, delay, ttl, payload);
+        return new NewMessage(group, null, 0, priority, delay, ttl, payload);
     }
 }

@@ -144,7 +144,8 @@ final class QueueRestore {
                 settings.session(),
                 settings.groupConcurrency(),
                 settings.rate(),
-                settings.groupRate());
+                settings.groupRate(),
+                0);
     }
 
     private void define(QueueName queue, QueueSettings settings) {

@@ -1,5 +1,6 @@
 package io.holdfast.queue.service;
 
+import io.holdfast.web.RequestInput;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroupReply;
@@ -138,6 +139,7 @@ public final class MessageSender {
 
     private NewMessage newMessage(QueueDefinition queue, OutgoingMessage sent) {
         var newMessage = sent.newMessage(bodyMax, queue.settings().longestTtlMillis());
+        RequestInput.valid(() -> queue.settings().checkPriority(newMessage));
         int size = newMessage.payload().bytes().length;
         if (size > shardBytesMax(queue)) {
             // The local copy of the settings may be outdated.

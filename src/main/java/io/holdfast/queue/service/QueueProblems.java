@@ -1,5 +1,7 @@
 package io.holdfast.queue.service;
 
+import io.holdfast.queue.QueueSettings;
+import io.holdfast.queue.QueueResult.RedriveOutcome;
 import io.holdfast.cluster.QueueMirrorControl;
 import io.holdfast.core.Bounds;
 import io.holdfast.queue.QueueLimits;
@@ -28,6 +30,10 @@ public final class QueueProblems {
     static final ProblemType SETTING_FIXED = new ProblemType("setting-fixed", 409, "The setting cannot change");
     static final ProblemType MESSAGE_IN_FLIGHT = new ProblemType("message-in-flight", 409, "The message is in flight");
     static final ProblemType MESSAGE_DEAD = new ProblemType("message-dead", 409, "The message is dead");
+    static final ProblemType MESSAGE_NOT_DEAD = new ProblemType("message-not-dead", 409, "The message is not dead");
+    static final ProblemType ID_HELD =
+            new ProblemType("deduplication-id-held", 409, "A pending message holds the deduplication id");
+    static final ProblemType PAUSE_LIMIT = new ProblemType("pause-limit", 429, "Too many message groups are paused");
     static final ProblemType MESSAGE_GROUPED =
             new ProblemType("message-grouped", 409, "A message of a group has no priority");
     static final ProblemType REDRIVE_BUSY = new ProblemType("redrive-busy", 409, "Another redrive is running");
@@ -179,6 +185,17 @@ public final class QueueProblems {
                                         + " has reached its limit of messages or bytes, including dead letters; acknowledge messages,"
                                         + " purge or redrive dead letters, or raise the limit")
                         .retryAfterSeconds(1);
+            case GROUP_FULL ->
+                Problem.of(
+                                ProblemType.QUEUE_FULL,
+                                "the message's group has reached \"groupMessagesMax\" of " + queue
+                                        + ", including dead letters; acknowledge or purge its messages, or raise"
+                                        + " the limit")
+                        .with("scope", "group")
+                        .retryAfterSeconds(1);
+            case GROUP_PAUSED ->
+                paused(queue, "the message's group in " + queue, "accepts no messages").with("scope", "group");
+            case GROUP_ORDERED -> Problem.of(ProblemType.BAD_REQUEST, queue + ": " + QueueSettings.ORDERED_GROUPS);
             case IDS_EXHAUSTED ->
                 Problem.of(
                                 IDS_EXHAUSTED,
@@ -191,7 +208,11 @@ public final class QueueProblems {
     }
 
     private static Problem paused(QueueName queue, String what) {
-        return Problem.of(QUEUE_PAUSED, queue + " is paused and " + what + " until it is resumed")
+        return paused(queue, queue.toString(), what);
+    }
+
+    private static Problem paused(QueueName queue, String subject, String what) {
+        return Problem.of(QUEUE_PAUSED, subject + " is paused and " + what + " until it is resumed")
                 .with("queue", queue.value());
     }
 
@@ -206,7 +227,7 @@ public final class QueueProblems {
                         "a message in flight can only be settled, with its receipt; or wait until it returns to the queue");
             case DEAD -> Problem.of(MESSAGE_DEAD, "a dead message cannot be rescheduled; redrive or cancel it");
             case GROUPED ->
-                Problem.of(MESSAGE_GROUPED, "a message of a group keeps its place in it; leave \"priority\" out");
+                Problem.of(MESSAGE_GROUPED, "a message of an ordered group keeps its place; leave \"priority\" out");
             case PAUSED -> paused(queue, "delivers no messages");
             case TOO_MANY_IN_FLIGHT ->
                 Problem.of(
@@ -215,7 +236,30 @@ public final class QueueProblems {
                                         + " \"inFlightMax\"")
                         .retryAfterSeconds(1);
             case REDRIVE_BUSY -> Problem.of(REDRIVE_BUSY, "GET .../redrive shows its progress, and DELETE cancels it");
+            case PAUSED_GROUPS_MAX ->
+                Problem.of(
+                                PAUSE_LIMIT,
+                                "a shard of " + queue + " has " + QueueLimits.PAUSED_GROUPS_MAX + " paused groups,"
+                                        + " which is the limit; resume some, or pause the whole queue")
+                        .with("limit", QueueLimits.PAUSED_GROUPS_MAX);
             case NO_REDRIVE -> Problem.of(REDRIVE_UNKNOWN, "the last redrive has ended, or none was started");
+        };
+    }
+
+    /** The problem of a message that was not redriven. */
+    static Problem refused(MessageId message, RedriveOutcome outcome) {
+        return switch (outcome) {
+            case UNKNOWN -> unknownMessage(message);
+            case NOT_DEAD ->
+                Problem.of(MESSAGE_NOT_DEAD, message + " is ready, delayed or in flight, so it needs no redrive")
+                        .with("id", message.toString());
+            case ID_HELD ->
+                Problem.of(
+                                ID_HELD,
+                                "a pending message holds the deduplication id of " + message + ", or"
+                                        + " \"deduplicationMode\" has just changed; redrive it later, or cancel it")
+                        .with("id", message.toString());
+            case REDRIVEN -> throw new IllegalStateException("no refusal: " + outcome);
         };
     }
 

@@ -1,5 +1,8 @@
 package io.holdfast.queue.service;
 
+import io.holdfast.web.RequestInput;
+import org.jspecify.annotations.Nullable;
+import io.holdfast.web.ProblemException;
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.QueueCommand.Purge;
 import io.holdfast.queue.QueueResult.Purged;
@@ -43,16 +46,20 @@ public final class QueuePurge {
     /** @param upTo where an earlier purge stopped in each unfinished shard; empty to purge all shards */
     public Sum purge(
             QueueDefinition queue,
+            @Nullable String group,
             List<MessageState> states,
             long ageMillisMin,
             List<MessageId> upTo,
             DataGroupMutation mutation) {
-        var starts = upTo.isEmpty()
-                ? ShardRouter.of(queue).stream().map(shard -> new MessageId(shard.number(), 0))
-                : upTo.stream();
-        var first = starts.map(
-                        from -> new Purge(ShardRouter.of(queue, from.shard()), states, ageMillisMin, from.number()))
+        var shards = ShardRouter.ofGroup(queue, group);
+        var starts = upTo.isEmpty() ? shards.stream().map(shard -> new MessageId(shard.number(), 0)) : upTo.stream();
+        var first = starts.map(from -> RequestInput.valid(() ->
+                        new Purge(ShardRouter.of(queue, from.shard()), states, ageMillisMin, from.number(), group)))
                 .toList();
+        if (!first.stream().map(Purge::shard).allMatch(shards::contains)) {
+            throw ProblemException.badRequest(
+                    "\"upTo\" does not come from a purge of this group; pass the value from its response unchanged");
+        }
         mutation.check();
         long end = System.nanoTime() + TIME_LIMIT.toNanos();
         return shardRouter
@@ -86,7 +93,7 @@ public final class QueuePurge {
             if (isLate.getAsBoolean()) {
                 return new Sum(messages, List.of(new MessageId(shard.number(), purged.upTo())));
             }
-            purged = submit.apply(new Purge(shard, first.states(), first.ageMillisMin(), purged.upTo()), step);
+            purged = submit.apply(new Purge(shard, first.states(), first.ageMillisMin(), purged.upTo(), first.group()), step);
             messages += purged.messages();
         }
         return new Sum(messages, List.of());

@@ -1,5 +1,6 @@
 package io.holdfast.queue.service;
 
+import io.holdfast.core.FeatureBound;
 import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
 
 import io.holdfast.cluster.ClusterException;
@@ -163,6 +164,11 @@ public final class ShardRouter {
                 .toList();
     }
 
+    /** The shard of the message group; all shards if it is null. */
+    public static List<Shard> ofGroup(QueueDefinition queue, @Nullable String group) {
+        return group == null ? of(queue) : List.of(of(queue, ShardKey.ofGroup(group)));
+    }
+
     public static Shard of(QueueDefinition queue, ShardKey key) {
         return new Shard(queue.queue(), key.shard(queue.settings().shards()));
     }
@@ -294,6 +300,29 @@ public final class ShardRouter {
                 .stream()
                 .filter(number -> number >= 0)
                 .toList();
+    }
+
+    /**
+     * The longest wait in the shard's blocked groups, according to the local replica if there is one. Reads page by
+     * page, so that a shard with many groups does not hold up its log.
+     */
+    public long oldestBlockedMillis(QueueDefinition queue, Shard shard) {
+        var group = groupOf(queue, shard);
+        long oldest = 0;
+        var after = "";
+        do {
+            var query = new QueueQuery.OldestBlocked(shard, after);
+            var page = group.askLocal(query);
+            if (page == null) {
+                if (!supports(FeatureBound.TOPOLOGY)) {
+                    break;
+                }
+                page = group.ask(query);
+            }
+            oldest = Math.max(oldest, page.millis());
+            after = page.next();
+        } while (!after.isEmpty());
+        return oldest;
     }
 
     /** The query for the statistics of each shard. */

@@ -237,6 +237,13 @@ final class BacklogPaging {
         readyList.add(row);
     }
 
+    /** Returns the paged-out message with this number; null if there is none. Changes nothing. */
+    @Nullable
+    Paged peek(long number) {
+        var next = after(number - 1, 1);
+        return !next.isEmpty() && next.getFirst().number() == number ? next.getFirst() : null;
+    }
+
     /** Returns up to {@code most} paged-out messages with greater numbers than this, in order. Changes nothing. */
     List<Paged> after(long number, int most) {
         var found = new ArrayList<Paged>();

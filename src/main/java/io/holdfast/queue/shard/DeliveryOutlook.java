@@ -80,6 +80,10 @@ final class DeliveryOutlook {
         if (group == null || state.receivePause.active()) {
             return ofShard();
         }
+        var pause = state.groupPauses.receiving(group.name);
+        if (pause.active()) {
+            return new Waiting(WaitReason.GROUP_PAUSED, remaining(pause.ends()));
+        }
         if (state.isBehindDelay(group, row)) {
             return new Waiting(WaitReason.GROUP_DELAY, remaining(state.slab.deadline(group.firstDelayed())));
         }

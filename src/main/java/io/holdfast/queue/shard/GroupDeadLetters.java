@@ -78,7 +78,7 @@ final class GroupDeadLetters {
     }
 
     private int first(MessageGroup group) {
-        int ready = group.ready.first();
+        int ready = group.firstReady();
         int delayed = group.firstDelayed();
         if (ready == MessageSlab.NONE || delayed == MessageSlab.NONE) {
             return ready == MessageSlab.NONE ? delayed : ready;

@@ -70,7 +70,22 @@ final class GroupRateTable {
 
     void take(DeliveryRate rate, String group, long nowMillis) {
         var row = rows.get(group);
-        long schedule = rate.advance(row == null ? 0 : row.schedule(), nowMillis);
+        set(rate, group, rate.advance(row == null ? 0 : row.schedule(), nowMillis), nowMillis);
+    }
+
+    /** Returns the table for another rate. It is empty if either rate is null. */
+    GroupRateTable changed(@Nullable DeliveryRate previous, @Nullable DeliveryRate next, long nowMillis) {
+        var table = new GroupRateTable();
+        if (previous != null && next != null) {
+            for (var row : rows.values()) {
+                table.set(next, row.group(), next.carryOver(previous, row.schedule(), nowMillis), nowMillis);
+            }
+            table.line.addAll(line);
+        }
+        return table;
+    }
+
+    private void set(DeliveryRate rate, String group, long schedule, long nowMillis) {
         long opens = rate.allowsAt(schedule, 1);
         put(opens > nowMillis ? new GroupRate(group, schedule, true, opens) : open(group, schedule));
     }

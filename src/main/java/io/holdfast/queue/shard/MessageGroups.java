@@ -13,6 +13,9 @@ final class MessageGroups {
     /** Heap use of a group with a name of usual length, its entries in all collections included. */
     private static final int GROUP_HEAP_BYTES = 210;
 
+    /** Additional heap use of a group that has priorities. */
+    private static final int PRIORITIES_HEAP_BYTES = 560;
+
     private final MessageSlab slab;
     private final TreeMap<String, MessageGroup> byName = new TreeMap<>();
     private final List<@Nullable MessageGroup> byId = new ArrayList<>();
@@ -28,6 +31,8 @@ final class MessageGroups {
 
     /** Number of groups that have places. */
     int withPlaces;
+
+    private int withPriorities;
 
     MessageGroups(MessageSlab slab) {
         this.slab = slab;
@@ -79,7 +84,17 @@ final class MessageGroups {
         return more;
     }
 
+    /** The group's list for this priority, which is created if it does not exist. */
+    ReadyList readyList(MessageGroup group, int priority) {
+        if (priority > 0 && !group.hasPriorities()) {
+            group.addPriorities(slab);
+            withPriorities++;
+        }
+        return group.readyList(priority);
+    }
+
     void remove(MessageGroup group) {
+        withPriorities -= group.hasPriorities() ? 1 : 0;
         byName.remove(group.name);
         byId.set(group.id, null);
         freeIds.push(group.id);
@@ -87,7 +102,7 @@ final class MessageGroups {
 
     /** Approximate heap use in bytes. */
     long heapBytes() {
-        return (long) byName.size() * GROUP_HEAP_BYTES;
+        return (long) byName.size() * GROUP_HEAP_BYTES + (long) withPriorities * PRIORITIES_HEAP_BYTES;
     }
 
     /** The groups after this name, in order of name. */

@@ -1,5 +1,6 @@
 package io.holdfast.queue.shard;
 
+import static io.holdfast.core.FeatureBound.ISOLATION;
 import static io.holdfast.core.FeatureBound.RECLAMATION;
 import static io.holdfast.core.FeatureBound.REVISED_RULES;
 
@@ -63,7 +64,7 @@ import org.jspecify.annotations.Nullable;
  * QueueMemoryTest} measures both). {@link ReceiveCommands} defines the order of delivery, {@link SettleCommands} which
  * receipts are valid, and {@link MessageLifecycle} the state transitions.
  *
- * <p>Only the rate of a message group outlives its last message. Its fencing tokens grow nevertheless, even if the queue
+ * <p>Only the rate and pause of a group outlive its last message. Its fencing tokens grow nevertheless, even if the queue
  * is recreated in this data group, because leases are numbered by the log sequence of the data group.
  *
  * <p>Invariants (the model tests use the same numbers):
@@ -76,7 +77,7 @@ import org.jspecify.annotations.Nullable;
  * <li>INV-4 while messages of an ordered group are in flight, which is one batch in order, no other message of the
  * group is delivered; nor is one that comes after a delayed message, unless the queue's setting is to skip;
  * <li>INV-5 messages of a group are delivered in the order of their numbers, except those that returned, were redriven
- * or were skipped;
+ * or were skipped, or have a priority;
  * <li>INV-6 memory and storage agree: a machine that was restored from a snapshot behaves like the original;
  * <li>INV-7 the work of a step is bounded: no command and no clock tick touches more than some thousands of messages,
  * however many there are;
@@ -159,6 +160,7 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
             case Purge purge -> new ShardMaintenance(shard, lifecycle).purge(step, purge);
             case Pause pause -> new ShardMaintenance(shard, lifecycle).pause(step, pause);
             case Redrive redrive -> redrive(step, shard, redrive);
+            case QueueCommand.RedriveMessages listed -> new ShardMaintenance(shard, lifecycle).redrive(step, listed);
             case CancelRedrive cancel -> cancelRedrive(step, shard, cancel.task());
             case Configure _, Drop _ ->
                 throw new IllegalStateException("shard creation and removal are not handled here");
@@ -181,7 +183,7 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
         } else if (command.birth() == shard.birth && command.version() > shard.version) {
             topics.remove(shard);
             shard.version = command.version();
-            shard.change(command.settings());
+            shard.change(command.settings(), step.millis());
             topics.add(shard);
         }
         shard.level = Math.max(shard.level, command.level());
@@ -227,7 +229,8 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
         if (state == MessageState.IN_FLIGHT || state == MessageState.DEAD) {
             return new Refused(state == MessageState.DEAD ? Reason.DEAD : Reason.IN_FLIGHT);
         }
-        if (shard.slab.group(row) != MessageSlab.NONE && command.priority() >= 0) {
+        boolean groupsHavePriorities = shard.follows(ISOLATION) && !shard.settings.hasOrderedGroups();
+        if (shard.slab.group(row) != MessageSlab.NONE && command.priority() >= 0 && !groupsHavePriorities) {
             return new Refused(Reason.GROUPED);
         }
         new MessageLifecycle(shard).reschedule(step, row, command.delayMillis(), command.priority());
@@ -284,6 +287,7 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
         if (shard == null) {
             return switch (asked) {
                 case QueueQuery.OfShard _ -> ShardQueries.nothing();
+                case QueueQuery.Holders _ -> new QueueQueryResult.HolderCounts(List.of());
                 case QueueQuery.CheckAvailability _ -> new QueueQueryResult.Availability(false, 0, 0);
                 case QueueQuery.ListShards _ -> throw new IllegalStateException("answered before");
                 case QueueQuery.Groups _ -> new QueueQueryResult.GroupViews(List.of(), "");
@@ -294,10 +298,11 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
         var views = new ShardQueries(shard, new MessageLifecycle(shard), nowMillis);
         return switch (asked) {
             case QueueQuery.OfShard _ -> views.shard();
+            case QueueQuery.Holders _ -> views.holders();
             case QueueQuery.OfMessage one -> views.message(one.message());
             case QueueQuery.Peek peek -> views.peek(peek);
-            case QueueQuery.Groups groups -> views.groups(groups);
-            case QueueQuery.OldestBlocked page -> views.oldestBlocked(page.after());
+            case QueueQuery.Groups groups -> new GroupQueries(shard, nowMillis).page(groups);
+            case QueueQuery.OldestBlocked page -> new GroupQueries(shard, nowMillis).oldestBlocked(page.after());
             case QueueQuery.CheckAvailability _ -> new DeliveryOutlook(shard, nowMillis).availability();
             case QueueQuery.ListShards _ -> throw new IllegalStateException("answered before");
         };
@@ -408,6 +413,7 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
             report.add(Limit.DEDUPLICATION_IDS, queue, shard.deduplication.size(), QueueLimits.DEDUPLICATION_IDS_MAX);
             report.add(Limit.SETTLED_RECEIPTS, queue, shard.settled.size(), QueueLimits.SETTLED_MAX);
             report.add(Limit.GROUP_RATES, queue, shard.groupRates.size(), QueueLimits.RATED_GROUPS_MAX);
+            report.add(Limit.PAUSED_GROUPS, queue, shard.groupPauses.size(), QueueLimits.PAUSED_GROUPS_MAX);
         }
     }
 

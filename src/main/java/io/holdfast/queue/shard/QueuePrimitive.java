@@ -50,7 +50,8 @@ public final class QueuePrimitive extends Primitive<MessagingCommand, QueueMachi
                 new TypeTag<>(10, 1, QueueCommand.Pause.class),
                 new TypeTag<>(11, 1, QueueCommand.Redrive.class),
                 new TypeTag<>(12, 1, QueueCommand.CancelRedrive.class),
-                new TypeTag<>(13, 1, PublishCommand.class));
+                new TypeTag<>(13, 1, PublishCommand.class),
+                new TypeTag<>(14, 1, QueueCommand.RedriveMessages.class));
     }
 
     @Override
@@ -71,7 +72,8 @@ public final class QueuePrimitive extends Primitive<MessagingCommand, QueueMachi
                 new TypeTag<>(13, 1, QueueResult.Refused.class),
                 new TypeTag<>(14, 1, QueueResult.Published.class),
                 new TypeTag<>(15, 1, QueueResult.NoSubscription.class),
-                new TypeTag<>(16, 1, QueueResult.TooManyCopies.class));
+                new TypeTag<>(16, 1, QueueResult.TooManyCopies.class),
+                new TypeTag<>(17, 1, QueueResult.Redriven.class));
     }
 
     @Override
@@ -83,7 +85,8 @@ public final class QueuePrimitive extends Primitive<MessagingCommand, QueueMachi
                 new TypeTag<>(4, 1, QueueQuery.Groups.class),
                 new TypeTag<>(5, 1, QueueQuery.CheckAvailability.class),
                 new TypeTag<>(6, 1, QueueQuery.ListShards.class),
-                new TypeTag<>(7, 1, QueueQuery.OldestBlocked.class));
+                new TypeTag<>(7, 1, QueueQuery.OldestBlocked.class),
+                new TypeTag<>(8, 1, QueueQuery.Holders.class));
     }
 
     @Override
@@ -95,7 +98,8 @@ public final class QueuePrimitive extends Primitive<MessagingCommand, QueueMachi
                 new TypeTag<>(4, 1, QueueQueryResult.Payloads.class),
                 new TypeTag<>(5, 1, QueueQueryResult.Availability.class),
                 new TypeTag<>(6, 1, QueueQueryResult.ShardPage.class),
-                new TypeTag<>(7, 1, QueueQueryResult.BlockedAge.class));
+                new TypeTag<>(7, 1, QueueQueryResult.BlockedAge.class),
+                new TypeTag<>(8, 1, QueueQueryResult.HolderCounts.class));
     }
 
     @Override

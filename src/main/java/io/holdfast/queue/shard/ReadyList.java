@@ -54,6 +54,11 @@ final class ReadyList {
         return oldest;
     }
 
+    /** When the first message became ready; {@link MessageSlab#NEVER} if there is none. */
+    long firstSince() {
+        return size() == 0 ? MessageSlab.NEVER : slab.since(first());
+    }
+
     void add(int row) {
         int last = fresh.last();
         if (last == MessageSlab.NONE || slab.number(row) > slab.number(last)) {

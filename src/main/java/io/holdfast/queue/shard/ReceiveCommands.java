@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * backlog gets one turn like any other. Expired messages are not delivered, even if they have not been removed yet.
  *
  * <p>An unordered group moves to the end of the rotation after each message, as long as it has free places, and takes no
- * part in the third step. A group whose rate is exhausted is not in the rotation.
+ * part in the third step. It delivers by priority, then by number. A group that is paused, or whose rate is
+ * exhausted, is not in the rotation.
  */
 final class ReceiveCommands {
 
@@ -100,8 +101,8 @@ final class ReceiveCommands {
             var group = nextGroup();
             int alone = firstOf(state.readyLists[0]);
             if (group != null && (state.groupsTurn || alone == MessageSlab.NONE)) {
-                boolean goesAlone = state.follows(REVISED_RULES) && state.slab.failures(group.ready.first()) > 0;
-                more = take(group.ready.first());
+                boolean goesAlone = state.follows(REVISED_RULES) && state.slab.failures(group.firstReady()) > 0;
+                more = take(group.firstReady());
                 if (more) {
                     if (group.waiting) {
                         state.groups.turns.leave(group);
@@ -163,7 +164,7 @@ final class ReceiveCommands {
 
     private @Nullable MessageGroup nextGroup() {
         var group = state.groups.turns.first();
-        while (group != null && (isOver(group.ready.first()) || isDeferred(group))) {
+        while (group != null && (isOver(group.firstReady()) || isDeferred(group))) {
             group = state.groups.turns.first();
         }
         return full ? null : group;

@@ -1,5 +1,6 @@
 package io.holdfast.queue.shard;
 
+import static io.holdfast.core.FeatureBound.ISOLATION;
 import static io.holdfast.core.FeatureBound.RECLAMATION;
 import static io.holdfast.core.FeatureBound.REVISED_RULES;
 
@@ -52,6 +53,9 @@ final class SendCommands {
      * @param blockedBy the rejection of an earlier message that this one must not overtake; null if there is none
      */
     Acceptance check(QueueStepContext step, long number, NewMessage newMessage, @Nullable SendOutcome blockedBy) {
+        if (newMessage.hasPriorityInGroup() && state.settings.hasOrderedGroups()) {
+            return new Acceptance(SendOutcome.GROUP_ORDERED, 0);
+        }
         var id = newMessage.deduplicationId();
         var holder = id == null ? null : holder(step, id, newMessage.fingerprint());
         if (holder != null) {
@@ -65,8 +69,15 @@ final class SendCommands {
         if (blockedBy != null) {
             return new Acceptance(blockedBy, 0);
         }
+        var groupRejection = newMessage.group() == null ? null : rejectionOf(newMessage.group());
+        if (groupRejection != null) {
+            return new Acceptance(groupRejection, 0);
+        }
         int size = newMessage.payload().bytes().length;
         if (state.messages() >= state.messagesMax() || state.bytes + size > state.bytesMax()) {
+            if (state.follows(ISOLATION) && size <= state.bytesMax()) {
+                state.refusedBytes = size;
+            }
             return new Acceptance(SendOutcome.QUEUE_FULL, 0);
         }
         if (id != null && window() > 0 && state.deduplication.size() >= QueueLimits.DEDUPLICATION_IDS_MAX) {
@@ -74,6 +85,16 @@ final class SendCommands {
             return new Acceptance(SendOutcome.IDS_EXHAUSTED, 0, state.follows(RECLAMATION) ? untilFree : 0);
         }
         return new Acceptance(SendOutcome.SENT, number);
+    }
+
+    /** Why the group accepts no message; null if it does. */
+    private @Nullable SendOutcome rejectionOf(String name) {
+        if (state.groupPauses.sending(name).active()) {
+            return SendOutcome.GROUP_PAUSED;
+        }
+        long limit = state.settings.groupMessagesMax();
+        var group = limit == 0 ? null : state.groups.find(name);
+        return group != null && group.members >= limit ? SendOutcome.GROUP_FULL : null;
     }
 
     /** The earlier message that has this deduplication id; null if the id is free. */
@@ -128,6 +149,7 @@ final class SendCommands {
         } else if (id != null && window() > 0) {
             state.deduplication.add(id, number, newMessage.fingerprint(), step.millis());
         }
+        state.refusedBytes = 0;
         lifecycle.add(
                 step, number, newMessage, new MessageExtras(state.follows(REVISED_RULES) ? newMessage.ttlMillis() : 0, remembered));
     }

@@ -1,5 +1,10 @@
 package io.holdfast.queue.shard;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import io.holdfast.queue.MessageState;
+import io.holdfast.queue.QueueResult.RedriveOutcome;
+import io.holdfast.queue.shard.GroupPauseTable.GroupPause;
 import static io.holdfast.core.FeatureBound.REVISED_RULES;
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueCommand.Pause.Directions;
@@ -28,6 +33,7 @@ final class ShardMaintenance {
         if (state.pauseEnds() <= step.millis()) {
             pause(step, state.sendPause.at(step.millis()), state.receivePause.at(step.millis()));
         }
+        passGroupPauses(step, most);
         passRates(step, most);
         passIds(step, most);
         int left = most;
@@ -52,6 +58,12 @@ final class ShardMaintenance {
         }
     }
 
+    private void passGroupPauses(QueueStepContext step, int most) {
+        for (int left = most; left > 0 && state.groupPauses.nextDue() <= step.millis(); left--) {
+            state.refresh(state.groups.find(state.groupPauses.passOne(step.millis())));
+        }
+    }
+
     private void passRates(QueueStepContext step, int most) {
         state.rate.pass(step.millis());
         for (int left = most; left > 0 && state.groupRates.nextDue() <= step.millis(); left--) {
@@ -71,15 +83,29 @@ final class ShardMaintenance {
         }
     }
 
-    QueueResult.Paused pause(QueueStepContext step, QueueCommand.Pause command) {
-        long ends = command.forMillis() > 0 ? step.millis() + command.forMillis() : MessageSlab.NEVER;
+    QueueResult pause(QueueStepContext step, QueueCommand.Pause command) {
+        if (command.group() != null) {
+            return pauseGroup(step, command.group(), command);
+        }
         pause(
                 step,
-                command.directions() == Directions.RECEIVING ? state.sendPause : ShardPause.of(command.sending(), ends),
-                command.directions() == Directions.SENDING
-                        ? state.receivePause
-                        : ShardPause.of(command.receiving(), ends));
+                state.sendPause.after(command, Directions.SENDING, step.millis()),
+                state.receivePause.after(command, Directions.RECEIVING, step.millis()));
         return new QueueResult.Paused(state.sendPause.active(), state.receivePause.active());
+    }
+
+    private QueueResult pauseGroup(QueueStepContext step, String group, QueueCommand.Pause command) {
+        var pauses = state.groupPauses;
+        var pause = new GroupPause(
+                group,
+                pauses.sending(group).after(command, Directions.SENDING, step.millis()),
+                pauses.receiving(group).after(command, Directions.RECEIVING, step.millis()));
+        if (!pauses.hasPlaceFor(pause)) {
+            return new QueueResult.Refused(QueueResult.Reason.PAUSED_GROUPS_MAX);
+        }
+        pauses.put(pause);
+        state.refresh(state.groups.find(group));
+        return new QueueResult.Paused(pause.sending().active(), pause.receiving().active());
     }
 
     private void pause(QueueStepContext step, ShardPause sending, ShardPause receiving) {
@@ -131,27 +157,62 @@ final class ShardMaintenance {
         return task.next != MessageSlab.NONE && state.slab.lease(task.next) <= task.upTo;
     }
 
+    QueueResult.Redriven redrive(QueueStepContext step, QueueCommand.RedriveMessages command) {
+        var outcomes = new ArrayList<RedriveOutcome>();
+        command.messages().forEach(message -> outcomes.add(redrive(step, message.value())));
+        int redriven = Collections.frequency(outcomes, RedriveOutcome.REDRIVEN);
+        if (redriven > 0) {
+            step.emit(new QueueEvent.RedriveBegun(state.shard, command.task(), outcomes.size()));
+            step.emit(new QueueEvent.RedriveEnded(state.shard, command.task(), redriven, false));
+        }
+        return new QueueResult.Redriven(outcomes);
+    }
+
+    private RedriveOutcome redrive(QueueStepContext step, long number) {
+        int row = state.index.find(number);
+        if (row == MessageSlab.NONE) {
+            return state.paging.peek(number) == null ? RedriveOutcome.UNKNOWN : RedriveOutcome.NOT_DEAD;
+        }
+        if (state.slab.state(row) != MessageState.DEAD) {
+            return RedriveOutcome.NOT_DEAD;
+        }
+        // While a window is being converted to pending ids, any id may turn out to be held.
+        if (state.oldestIdDue() == 0 || !state.pendingIds.regain(row)) {
+            return RedriveOutcome.ID_HELD;
+        }
+        lifecycle.redrive(step, row);
+        return RedriveOutcome.REDRIVEN;
+    }
+
     /** Does one step of a purge, from the greatest number down. */
     QueueResult.Purged purge(QueueStepContext step, QueueCommand.Purge command) {
         long number = command.upTo() == 0 ? Long.MAX_VALUE : command.upTo();
         int purged = 0;
-        int row = state.paging.floor(number);
+        int row = nextToPurge(command, number);
         for (int looked = 0; row != MessageSlab.NONE && looked < QueueLimits.SCAN_MAX; looked++) {
             if (purged == QueueLimits.SWEEP_MAX) {
                 break;
             }
             number = state.slab.number(row) - 1;
             boolean old = step.millis() - state.slab.sent(row) >= command.ageMillisMin();
-            if (old && command.states().contains(state.slab.state(row))) {
+            var group = state.groups.of(row);
+            boolean ofGroup = command.group() == null || (group != null && group.name.equals(command.group()));
+            if (old && ofGroup && command.states().contains(state.slab.state(row))) {
                 lifecycle.forget(row);
                 purged++;
             }
-            row = state.paging.floor(number);
+            row = nextToPurge(command, number);
         }
         state.shardCounters.purged += purged;
         if (purged > 0) {
             step.emit(new QueueEvent.Purged(state.shard, purged));
         }
         return new QueueResult.Purged(purged, row == MessageSlab.NONE ? 0 : number);
+    }
+
+    /** Includes paged-out messages even for a group: replicas have different pages, but must stop at the same place. */
+    private int nextToPurge(QueueCommand.Purge command, long upTo) {
+        boolean isGroupEmpty = command.group() != null && state.groups.find(command.group()) == null;
+        return isGroupEmpty ? MessageSlab.NONE : state.paging.floor(upTo);
     }
 }

@@ -1,12 +1,13 @@
 package io.holdfast.queue.shard;
 
+import java.util.TreeMap;
+import io.holdfast.queue.QueueQueryResult.HolderCounts;
+import io.holdfast.queue.QueueQueryResult.HolderCount;
+import static io.holdfast.core.FeatureBound.ISOLATION;
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueQuery;
-import io.holdfast.queue.QueueQueryResult.BlockedAge;
 import io.holdfast.queue.QueueQueryResult.Counts;
-import io.holdfast.queue.QueueQueryResult.GroupView;
-import io.holdfast.queue.QueueQueryResult.GroupViews;
 import io.holdfast.queue.QueueQueryResult.MessageView;
 import io.holdfast.queue.QueueQueryResult.Messages;
 import io.holdfast.queue.QueueQueryResult.ShardView;
@@ -31,7 +32,7 @@ final class ShardQueries {
 
     static ShardView nothing() {
         var counts = new ShardCounters().counts();
-        return new ShardView(false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, false, 0, null, counts, null, null);
+        return new ShardView(false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, false, 0, null, counts, null, null, false, 0);
     }
 
     ShardView shard() {
@@ -57,7 +58,9 @@ final class ShardQueries {
                 redrive == null ? null : redrive.view(),
                 counts,
                 state.lastRedrive,
-                outlook.flow());
+                outlook.flow(),
+                state.follows(ISOLATION) && isFull(),
+                state.groupPauses.size());
     }
 
     /**
@@ -71,36 +74,26 @@ final class ShardQueries {
         }
         var group = state.groups.turns.first();
         for (int i = 0; i < QueueLimits.SWEEP_MAX && group != null; i++) {
-            oldest = Math.min(oldest, state.slab.since(group.ready.first()));
+            oldest = Math.min(oldest, group.readySince());
             group = group.behind;
         }
         return now - oldest;
     }
 
-    BlockedAge oldestBlocked(String after) {
-        if (state.groups.alive == state.groups.turns.size()) {
-            return new BlockedAge(0, "");
-        }
-        long oldest = now;
-        int looked = 0;
-        for (var group : state.groups.after(after).values()) {
-            if (waitsBehindDelivery(group)) {
-                oldest = Math.min(oldest, state.slab.since(group.ready.first()));
-            }
-            if (++looked == QueueLimits.SCAN_MAX) {
-                return new BlockedAge(now - oldest, group.name);
-            }
-        }
-        return new BlockedAge(now - oldest, "");
+    private boolean isFull() {
+        return state.messages() >= state.messagesMax() || state.bytes >= state.bytesMax() || state.refusedBytes > 0;
     }
 
-    /** False behind a message that its sender has delayed, because that wait is intended. */
-    private boolean waitsBehindDelivery(MessageGroup group) {
-        if (group.places > 0 || group.ready.size() == 0) {
-            return false;
+    HolderCounts holders() {
+        var counts = new TreeMap<String, Integer>();
+        int row = state.inFlight.first();
+        for (int looked = 0; row != MessageSlab.NONE && looked < QueueLimits.SCAN_MAX; looked++) {
+            counts.merge(MessageHeader.consumer(state.storage.header(state.slab.number(row))), 1, Integer::sum);
+            row = state.slab.behind(row);
         }
-        int delayed = group.firstDelayed();
-        return group.inFlight > 0 || (delayed != MessageSlab.NONE && state.slab.attempts(delayed) > 0);
+        return new HolderCounts(counts.entrySet().stream()
+                .map(each -> new HolderCount(each.getKey(), each.getValue()))
+                .toList());
     }
 
     Messages message(long number) {
@@ -108,9 +101,8 @@ final class ShardQueries {
         if (row != MessageSlab.NONE) {
             return new Messages(List.of(view(row, true)), 0);
         }
-        var paged = state.paging.after(number - 1, 1);
-        boolean isThere = !paged.isEmpty() && paged.getFirst().number() == number;
-        return new Messages(isThere ? List.of(view(paged.getFirst(), true)) : List.of(), 0);
+        var paged = state.paging.peek(number);
+        return new Messages(paged == null ? List.of() : List.of(view(paged, true)), 0);
     }
 
     Messages peek(QueueQuery.Peek peek) {
@@ -201,27 +193,5 @@ final class ShardQueries {
                 slab.size(row),
                 withPayload ? state.storage.payload(number) : null,
                 outlook.ofMessage(row));
-    }
-
-    GroupViews groups(QueueQuery.Groups page) {
-        var views = new ArrayList<GroupView>();
-        var last = page.after();
-        int looked = 0;
-        for (var group : state.groups.after(page.after()).values()) {
-            if (views.size() == page.limit() || looked++ == QueueLimits.SCAN_MAX) {
-                return new GroupViews(views, last);
-            }
-            last = group.name;
-            if (group.alive() > 0) {
-                views.add(new GroupView(
-                        group.name,
-                        group.ready.size(),
-                        group.inFlight,
-                        group.delayed(),
-                        !group.waiting,
-                        outlook.ofMessage(group.ready.first())));
-            }
-        }
-        return new GroupViews(views, "");
     }
 }

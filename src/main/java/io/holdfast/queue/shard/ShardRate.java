@@ -1,5 +1,6 @@
 package io.holdfast.queue.shard;
 
+import org.jspecify.annotations.Nullable;
 import io.holdfast.queue.DeliveryRate;
 
 /** The state of a queue's {@link DeliveryRate}. */
@@ -15,7 +16,21 @@ final class ShardRate {
     }
 
     void take(DeliveryRate rate, long nowMillis) {
-        schedule = rate.advance(schedule, nowMillis);
+        set(rate, rate.advance(schedule, nowMillis), nowMillis);
+    }
+
+    /** Continues with another rate. The state is reset if either rate is null. */
+    void change(@Nullable DeliveryRate previous, @Nullable DeliveryRate next, long nowMillis) {
+        if (previous == null || next == null) {
+            schedule = 0;
+            opens = MessageSlab.NEVER;
+        } else {
+            set(next, next.carryOver(previous, schedule, nowMillis), nowMillis);
+        }
+    }
+
+    private void set(DeliveryRate rate, long nextSchedule, long nowMillis) {
+        schedule = nextSchedule;
         opens = rate.allowsAt(schedule, 1);
         pass(nowMillis);
     }

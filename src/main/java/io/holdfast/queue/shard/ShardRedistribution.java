@@ -125,7 +125,9 @@ final class ShardRedistribution implements Redistribution {
                                 MessageHeader.later(rates.opens(), laterMillis),
                                 rates.groups(),
                                 rates.inLine()),
-                row.storedLevel());
+                row.storedLevel(),
+                row.groupPauses().stream().map(pause -> pause.later(laterMillis)).toList(),
+                row.refusedBytes());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.holdfast.queue.shard;
 
+import io.holdfast.queue.shard.GroupPauseTable.GroupPause;
 import static io.holdfast.core.FeatureBound.RECLAMATION;
 import static io.holdfast.core.FeatureBound.REVISED_RULES;
 import io.holdfast.core.StoredLevel;
@@ -52,7 +53,9 @@ final class ShardSnapshot {
             @Since(FeatureBound.RECLAMATION) boolean extended,
             @Since(FeatureBound.RECLAMATION) boolean wasPending,
             @Since(FeatureBound.TOPICS) @Nullable Rates rates,
-            @Since(FeatureBound.ISOLATION) int storedLevel) {}
+            @Since(FeatureBound.ISOLATION) int storedLevel,
+            @Since(FeatureBound.ISOLATION) List<GroupPause> groupPauses,
+            @Since(FeatureBound.ISOLATION) int refusedBytes) {}
 
     /**
      * The state of a shard's rates; see {@link ShardRate} and {@link GroupRateTable}.
@@ -150,7 +153,9 @@ final class ShardSnapshot {
                                 shard.rate.opens,
                                 shard.groupRates.size(),
                                 shard.groupRates.line.size()),
-                StoredLevel.encode(shard.level));
+                StoredLevel.encode(shard.level),
+                shard.groupPauses.rows(),
+                shard.refusedBytes);
     }
 
     private static @Nullable RedriveRow redriveOf(ShardState shard) {
@@ -177,7 +182,7 @@ final class ShardSnapshot {
         while (left > 0) {
             var bytes = new byte[Math.min(left, BLOCK_GROUPS) * Long.BYTES];
             for (int at = 0; at < bytes.length && group != null; at += Long.BYTES) {
-                BigEndian.putLong(bytes, at, shard.slab.number(group.ready.first()));
+                BigEndian.putLong(bytes, at, shard.slab.number(group.firstReady()));
                 group = group.behind;
                 left--;
             }
@@ -208,6 +213,8 @@ final class ShardSnapshot {
         if (row.rates() != null) {
             loadRates(shard, row.rates(), source);
         }
+        row.groupPauses().forEach(shard.groupPauses::put);
+        shard.refusedBytes = row.refusedBytes();
         shard.deaths = row.deaths();
         shard.groupsTurn = row.groupsTurn();
         shard.shardCounters.load(row.counts());

@@ -1,5 +1,6 @@
 package io.holdfast.queue.shard;
 
+import static io.holdfast.core.FeatureBound.ISOLATION;
 import io.holdfast.core.FeatureBound;
 import static io.holdfast.core.FeatureBound.RECLAMATION;
 import static io.holdfast.core.FeatureBound.REVISED_RULES;
@@ -90,6 +91,9 @@ final class ShardState {
     int ungrouped;
     int delayed;
     int grouped;
+
+    /** The size of the latest message if it exceeded the limit of bytes, until there is room for it; otherwise 0. */
+    int refusedBytes;
     /** The number of dead letters so far, which is also the number of the latest. */
     long deaths;
     /** Whether the next message comes from a group, if both groups and messages without one are ready. */
@@ -97,7 +101,8 @@ final class ShardState {
 
     ShardPause sendPause = ShardPause.NONE;
     ShardPause receivePause = ShardPause.NONE;
-    ShardRate rate = new ShardRate();
+    final GroupPauseTable groupPauses = new GroupPauseTable();
+    final ShardRate rate = new ShardRate();
     GroupRateTable groupRates = new GroupRateTable();
 
     /** Messages and groups that became available in this step, and messages that expired in it. */
@@ -126,17 +131,17 @@ final class ShardState {
         this.paging = new BacklogPaging(this, size);
     }
 
-    /** Replaces the settings. A changed rate starts with a full burst. */
-    void change(QueueSettings next) {
+    /** Replaces the settings. Before feature level 7, a changed rate starts with a full burst. */
+    void change(QueueSettings next, long nowMillis) {
         var old = settings;
         wasPending |= follows(RECLAMATION) && deduplicatesWhilePending();
         settings = next;
         if (!Objects.equals(old.rate(), next.rate())) {
-            rate = new ShardRate();
+            rate.change(follows(ISOLATION) ? old.rate() : null, next.rate(), nowMillis);
         }
         boolean newGroupRate = !Objects.equals(old.groupRate(), next.groupRate());
         if (newGroupRate) {
-            groupRates = new GroupRateTable();
+            groupRates = groupRates.changed(follows(ISOLATION) ? old.groupRate() : null, next.groupRate(), nowMillis);
         }
         if (newGroupRate || old.onFailure() != next.onFailure() || old.groupConcurrency() != next.groupConcurrency()) {
             groups.all().forEach(this::refresh);
@@ -184,6 +189,7 @@ final class ShardState {
                 + paging.heapBytes()
                 + groups.heapBytes()
                 + groupRates.heapBytes()
+                + groupPauses.heapBytes()
                 + patternHeapBytes
                 + deduplication.heapBytes()
                 + settled.heapBytes();
@@ -249,7 +255,7 @@ final class ShardState {
     }
 
     private ReadyList readyListOf(int row, @Nullable MessageGroup group) {
-        return group == null ? readyLists[slab.priority(row)] : group.ready;
+        return group == null ? readyLists[slab.priority(row)] : groups.readyList(group, slab.priority(row));
     }
 
     private void countReady(@Nullable MessageGroup group, int by) {
@@ -274,8 +280,9 @@ final class ShardState {
             groups.alive += alive ? 1 : -1;
         }
         int free = Math.max(1, settings.groupConcurrency()) - group.inFlight;
-        int places = free > 0 && !group.beingBuried && firstOf(group) != MessageSlab.NONE
-                ? Math.min(free, group.ready.size())
+        boolean isHeld = group.beingBuried || groupPauses.receiving(group.name).active();
+        int places = free > 0 && !isHeld && firstOf(group) != MessageSlab.NONE
+                ? Math.min(free, group.ready())
                 : 0;
         fresh += Math.max(0, groups.offer(group, places, places > 0 && !groupRates.holdsBack(group.name)));
         if (group.members == 0) {
@@ -290,7 +297,7 @@ final class ShardState {
      * is delayed.
      */
     int firstOf(MessageGroup group) {
-        int row = group.ready.first();
+        int row = group.firstReady();
         return row != MessageSlab.NONE && isBehindDelay(group, row) ? MessageSlab.NONE : row;
     }
 
@@ -370,6 +377,9 @@ final class ShardState {
             step.emit(new QueueEvent.Expired(shard, dropped));
             dropped = 0;
         }
+        if (refusedBytes > 0 && bytes + refusedBytes <= bytesMax()) {
+            refusedBytes = 0;
+        }
         paging.settle();
     }
 
@@ -385,6 +395,7 @@ final class ShardState {
         long next = Math.min(pauseEnds(), first == MessageSlab.NONE ? MessageSlab.NEVER : slab.due(first));
         next = Math.min(next, Math.min(oldestDeadLetterDue(), oldestIdDue()));
         next = Math.min(next, Math.min(rate.opens, groupRates.nextDue()));
+        next = Math.min(next, groupPauses.nextDue());
         if (redrive != null) {
             next = Math.min(next, redrive.nextMillis);
         }

@@ -1,5 +1,6 @@
 package io.holdfast.queue.shard;
 
+import io.holdfast.queue.NewMessage;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.PublishCommand;
 import io.holdfast.queue.QueueLimits;
@@ -120,7 +121,7 @@ final class TopicFanOut {
         }
         var checks = new ArrayList<Acceptance>(targets.size());
         for (var target : targets) {
-            var check = sender(target).check(step, number, entry.message(), null);
+            var check = sender(target).check(step, number, copyFor(target, entry), null);
             var fate = check.fate();
             if (isOptional(target)) {
                 check = fate == SendOutcome.SENT && excluded.contains(target.queue()) ? NO_ROOM : check;
@@ -152,10 +153,7 @@ final class TopicFanOut {
             var shard = targets.get(i).shard();
             var check = checks.get(i);
             if (check.fate().isAccepted()) {
-                var message = entry.neverExpires()
-                        ? entry.message().withTtl(shard.settings.longestTtlMillis())
-                        : entry.message();
-                sender(targets.get(i)).commit(step, message, check);
+                sender(targets.get(i)).commit(step, copyFor(targets.get(i), entry), check);
                 added += check.message() == number ? 1 : 0;
                 result = check.message() > result.message() ? check : result;
             } else {
@@ -164,6 +162,15 @@ final class TopicFanOut {
             }
         }
         return new Publication(result, added, targets.size() - added - skipped, skipped, null);
+    }
+
+    /** An optional subscriber with ordered groups keeps their order, instead of missing a message with a priority. */
+    private NewMessage copyFor(Subscriber target, PublishCommand.Entry entry) {
+        var settings = target.shard().settings;
+        var message = entry.neverExpires() ? entry.message().withTtl(settings.longestTtlMillis()) : entry.message();
+        return message.hasPriorityInGroup() && settings.hasOrderedGroups() && isOptional(target)
+                ? message.withoutPriority()
+                : message;
     }
 
     private static SendCommands sender(Subscriber target) {

@@ -109,7 +109,11 @@ record DefineQueueRequest(
         RateRequest rate,
 
         @Schema(description = "Limits the deliveries of each group") @Nullable
-        RateRequest groupRate) {
+        RateRequest groupRate,
+
+        @Schema(description = "Maximum number of messages in each group, dead ones included; by default no limit")
+        @Nullable
+        Long groupMessagesMax) {
 
     private static final String AUTO = "auto";
 
@@ -142,7 +146,8 @@ record DefineQueueRequest(
                 session == null ? null : RequestInput.session(session),
                 concurrency(),
                 rate == null ? null : rate.parse("rate"),
-                groupRate == null ? null : groupRate.parse("groupRate")));
+                groupRate == null ? null : groupRate.parse("groupRate"),
+                groupLimit()));
         checkDivisible("inFlightMax", settings.inFlightMax(), parts);
         checkDivisible("messagesMax", settings.messagesMax(), parts);
         return settings;
@@ -196,6 +201,14 @@ record DefineQueueRequest(
         }
         Bounds.check("groupConcurrency", groupConcurrency, 1, QueueLimits.IN_FLIGHT_MAX);
         return groupConcurrency;
+    }
+
+    private long groupLimit() {
+        if (groupMessagesMax == null) {
+            return 0;
+        }
+        Bounds.check("groupMessagesMax", groupMessagesMax, 1, QueueLimits.MESSAGES_MAX);
+        return groupMessagesMax;
     }
 
     private long window(QueueSettings.DeduplicationMode mode) {

@@ -13,7 +13,6 @@ import io.holdfast.queue.Shard;
 import io.holdfast.queue.catalog.QueueDefinition;
 import io.holdfast.queue.service.MessageId;
 import io.holdfast.queue.service.QueueProblems;
-import io.holdfast.queue.service.ShardKey;
 import io.holdfast.queue.service.ShardRouter;
 import io.holdfast.queue.web.MessageResponses.MessagePageView;
 import io.holdfast.queue.web.MessageResponses.MessageView;
@@ -67,7 +66,7 @@ class PeekController {
             @Nullable
             String deliverAt,
 
-            @Schema(description = "0 to 9, highest first; not allowed for a message in a group") @Nullable
+            @Schema(description = "0 to 9, highest first; not allowed in an ordered group") @Nullable
             Integer priority) {}
 
     /** The filter of a page. */
@@ -115,10 +114,7 @@ class PeekController {
         var look = new PeekFilter(state(state), SendOptions.group(group), withBodies, limit(limit, withBodies));
         var row = Page.rowBefore(cursor);
         var after = row == null ? null : MessageId.cursor(row);
-        var of = group == null
-                ? ShardRouter.of(found)
-                : List.of(ShardRouter.of(found, ShardKey.ofGroup(RequestInput.normal(group))));
-        return page(found, of, after, look);
+        return page(found, ShardRouter.ofGroup(found, look.group()), after, look);
     }
 
     private MessagePageView page(QueueDefinition queue, List<Shard> of, @Nullable MessageId after, PeekFilter look) {
@@ -189,8 +185,9 @@ class PeekController {
 
     @PatchMapping(path = "/{id}", consumes = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "rescheduleMessage", summary = "Reschedule a message", description = """
-            Changes the delay or the priority of a message that is ready or delayed. A message of a group keeps its \
-            place in the group, and has no priority. A message that is in flight or dead is not changed.""")
+            Changes the delay or the priority of a message that is ready or delayed. A `delay` of `0s` makes it \
+            ready now. A message of an ordered group keeps its place, and has no priority. \
+            A message that is in flight or dead is not changed.""")
     ResponseEntity<Object> reschedule(
             @PathVariable String queue,
             @Parameter(description = "The message", example = QueueExamples.LATER) @PathVariable String id,

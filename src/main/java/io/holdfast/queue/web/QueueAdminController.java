@@ -1,5 +1,6 @@
 package io.holdfast.queue.web;
 
+import io.holdfast.queue.service.QueueProblems;
 import io.holdfast.core.FeatureBound;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.queue.MessageState;
@@ -33,7 +34,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Purges, pauses and resumes queues. */
+/** Purges, pauses and resumes queues and their message groups. */
 @RestController
 @RequestMapping(path = Api.V1 + "/queues/{queue}", produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "Queues")
@@ -52,9 +53,12 @@ class QueueAdminController {
             String olderThan,
 
             @Schema(description = "To continue a purge, the `upTo` of its previous response") @Nullable
-            List<String> upTo) {
+            List<String> upTo,
 
-        static final PurgeRequest DEFAULT = new PurgeRequest(null, null, null);
+            @Schema(description = "Only messages of this group") @Nullable
+            String group) {
+
+        static final PurgeRequest DEFAULT = new PurgeRequest(null, null, null, null);
 
         private static final List<MessageState> DEFAULT_STATES =
                 List.of(MessageState.READY, MessageState.DELAYED, MessageState.DEAD);
@@ -100,9 +104,12 @@ class QueueAdminController {
             @Schema(description = "Duration of the pause; by default, until the queue is resumed")
             @JsonProperty("for")
             @Nullable
-            String time) {
+            String time,
 
-        static final PauseRequest DEFAULT = new PauseRequest(null, null, null);
+            @Schema(description = "The message group to pause; by default the whole queue") @Nullable
+            String group) {
+
+        static final PauseRequest DEFAULT = new PauseRequest(null, null, null, null);
 
         Directions directions() {
             if ((send == null) == (receive == null)) {
@@ -118,9 +125,17 @@ class QueueAdminController {
                     all || Boolean.TRUE.equals(send),
                     all || Boolean.TRUE.equals(receive),
                     Durations.millis("for", time, 0),
-                    directions));
+                    directions,
+                    SendOptions.group(group)));
         }
     }
+
+    /** What to resume. */
+    @Schema(name = "ResumeRequest")
+    record ResumeRequest(
+            @Schema(description = "The message group to resume; by default the queue, but not its paused groups")
+            @Nullable
+            String group) {}
 
     private final ShardRouter shardRouter;
     private final QueuePurge queuePurge;
@@ -144,6 +159,7 @@ class QueueAdminController {
         var asked = body == null ? PurgeRequest.DEFAULT : body;
         var purged = queuePurge.purge(
                 found,
+                SendOptions.group(asked.group()),
                 asked.parseStates(),
                 Durations.millis("olderThan", asked.olderThan(), 0),
                 asked.parseUpTo(),
@@ -154,7 +170,8 @@ class QueueAdminController {
     @PostMapping("/pause")
     @Operation(operationId = "pauseQueue", summary = "Pause a queue", description = """
             Stops sending, receiving or both: such requests get 409 `queue-paused`. Messages in flight can still be \
-            settled. A direction that the request omits keeps its state.""")
+            settled. A direction that the request omits keeps its state. With `group`, only that message group \
+            is paused, and receives return the messages of the others.""")
     ResponseEntity<Object> pause(
             @PathVariable String queue,
             @RequestBody(required = false) @Nullable PauseRequest body,
@@ -166,26 +183,34 @@ class QueueAdminController {
     @PostMapping("/resume")
     @Operation(operationId = "resumeQueue", summary = "Resume a queue", description = """
             Allows sending and receiving again. If the queue is not paused, nothing changes.""")
-    ResponseEntity<Object> resume(@PathVariable String queue, DataGroupMutation mutation) {
-        return paused(shardRouter.queue(queue), new PauseRequest(false, false, null), mutation);
+    ResponseEntity<Object> resume(
+            @PathVariable String queue,
+            @RequestBody(required = false) @Nullable ResumeRequest body,
+            DataGroupMutation mutation) {
+        var group = body == null ? null : body.group();
+        return paused(shardRouter.queue(queue), new PauseRequest(false, false, null, group), mutation);
     }
 
     private ResponseEntity<Object> paused(QueueDefinition queue, PauseRequest asked, DataGroupMutation mutation) {
         mutation.check();
         var directions = directions(queue, asked);
-        var commands = ShardRouter.of(queue).stream()
+        var group = SendOptions.group(asked.group());
+        var commands = ShardRouter.ofGroup(queue, group).stream()
                 .map(shard -> asked.parse(shard, directions))
                 .toList();
         var dataGroupReplies = shardRouter.each(
                 commands,
                 command -> shardRouter.submit(
                         queue, mutation, "p" + command.shard().number(), command));
+        if (dataGroupReplies.getFirst().result() instanceof QueueResult.Refused(var reason)) {
+            return mutation.refuse(QueueProblems.refused(queue.queue(), reason));
+        }
         var first = Results.expect(dataGroupReplies.getFirst().result(), QueueResult.Paused.class);
         if (dataGroupReplies.stream().allMatch(dataGroupReply -> dataGroupReply.replayed())) {
             mutation.replayed();
         }
-        var warnings = first.sending() ? SubscriptionWarnings.ofSendPause(queue.settings()) : null;
-        return ResponseEntity.ok(new PauseView(queue.queue().value(), first.sending(), first.receiving(), warnings));
+        var warnings = first.sending() ? SubscriptionWarnings.ofSendPause(queue.settings(), group != null) : null;
+        return ResponseEntity.ok(new PauseView(queue.queue().value(), group, first.sending(), first.receiving(), warnings));
     }
 
     /** During an upgrade, the older command that sets both directions is used if it has the same effect. */

@@ -1,5 +1,6 @@
 package io.holdfast.queue.web;
 
+import io.holdfast.cache.access.BackingStore.Stored;
 import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
 
 import io.holdfast.cluster.CoordinationGroup;
@@ -158,6 +159,7 @@ final class QueueDefinitionKind implements DefinitionKind<DefineQueueRequest> {
                 Objects.toString(settings.session(), null),
                 settings.hasOrderedGroups() ? null : settings.groupConcurrency(),
                 RateRequest.of(settings.rate()),
-                RateRequest.of(settings.groupRate()));
+                RateRequest.of(settings.groupRate()),
+                settings.groupMessagesMax() == 0 ? null : settings.groupMessagesMax());
     }
 }

@@ -60,6 +60,7 @@ final class QueueResponses {
 
             @Nullable RateView rate,
             @Nullable RateView groupRate,
+            @Nullable Long groupMessagesMax,
 
             @Schema(
                     description = "Shards that could not be reached; they get the settings later, and a new shard"
@@ -106,6 +107,7 @@ final class QueueResponses {
                     settings.hasOrderedGroups() ? null : settings.groupConcurrency(),
                     RateView.of(settings.rate()),
                     RateView.of(settings.groupRate()),
+                    settings.groupMessagesMax() == 0 ? null : settings.groupMessagesMax(),
                     pending,
                     SubscriptionWarnings.of(settings),
                     stats);

@@ -232,7 +232,15 @@ final class QueueStatsResponses {
             String waitReason,
 
             @Schema(description = WaitFields.MILLIS) @Nullable
-            Long waitMillis) {}
+            Long waitMillis,
+
+            long dead,
+
+            @Schema(description = "How long the group's next ready message has waited")
+            long oldestMillis,
+
+            boolean sendingPaused,
+            boolean receivingPaused) {}
 
     /** A page of message groups. */
     @Schema(name = "QueueGroupPage")
@@ -277,6 +285,7 @@ final class QueueStatsResponses {
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record PauseView(
             String queue,
+            @Nullable String group,
             boolean sendingPaused,
             boolean receivingPaused,
 
@@ -312,5 +321,23 @@ final class QueueStatsResponses {
 
     /** A redrive that has started. */
     @Schema(name = "RedriveStarted")
-    record RedriveStartedView(String queue, String task, String state) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record RedriveStartedView(
+            String queue,
+            String task,
+            String state,
+
+            @Schema(description = "With `ids`, the number of messages that were redriven") @Nullable
+            Integer redriven,
+
+            @Schema(description = "With `ids`, the other messages") @Nullable
+            List<SkippedView> skipped) {}
+
+    /** A message that was not redriven. */
+    @Schema(name = "RedriveSkipped")
+    record SkippedView(
+            String id,
+
+            @Schema(description = "message-unknown, message-not-dead or deduplication-id-held")
+            String code) {}
 }

@@ -1,5 +1,8 @@
 package io.holdfast.queue.web;
 
+import io.holdfast.queue.service.MessageRedrive;
+import io.holdfast.queue.service.MessageId;
+import io.holdfast.queue.web.QueueStatsResponses.SkippedView;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.QueueCommand.CancelRedrive;
 import io.holdfast.queue.QueueCommand.Redrive;
@@ -11,7 +14,6 @@ import io.holdfast.queue.QueueResult.Refused;
 import io.holdfast.queue.Shard;
 import io.holdfast.queue.catalog.QueueDefinition;
 import io.holdfast.queue.service.QueueProblems;
-import io.holdfast.queue.service.ShardKey;
 import io.holdfast.queue.service.ShardRouter;
 import io.holdfast.queue.web.QueueStatsResponses.RedriveStartedView;
 import io.holdfast.queue.web.QueueStatsResponses.RedriveStatusView;
@@ -59,9 +61,32 @@ class RedriveController {
             String reason,
 
             @Schema(description = "Messages per second; by default no limit", example = "100") @Nullable
-            Integer perSecond) {
+            Integer perSecond,
 
-        static final RedriveRequest DEFAULT = new RedriveRequest(null, null, null);
+            @Schema(description = "Only these 1 to 100 messages, immediately; excludes the other fields") @Nullable
+            List<String> ids) {
+
+        static final RedriveRequest DEFAULT = new RedriveRequest(null, null, null, null);
+
+        /** Returns an empty list if the request selects by filter. */
+        List<MessageId> parseIds() {
+            if (ids == null) {
+                return List.of();
+            }
+            if (group != null || reason != null || perSecond != null) {
+                throw ProblemException.badRequest(
+                        "\"ids\" excludes \"group\", \"reason\" and \"perSecond\"; omit either it or them");
+            }
+            if (ids.isEmpty() || ids.size() > QueueLimits.BATCH_MAX) {
+                throw ProblemException.badRequest("\"ids\" must have 1 to " + QueueLimits.BATCH_MAX
+                        + " message ids, not " + ids.size() + "; omit it to redrive all dead letters");
+            }
+            var parsed = RequestInput.elements("ids", ids).stream().map(MessageId::parse).toList();
+            if (parsed.stream().distinct().count() < parsed.size()) {
+                throw ProblemException.badRequest("\"ids\" names a message twice; list each one once");
+            }
+            return parsed;
+        }
     }
 
     private final ShardRouter shardRouter;
@@ -74,7 +99,8 @@ class RedriveController {
     @Operation(operationId = "redriveQueue", summary = "Redrive dead messages", description = """
             Returns dead messages to the queue, oldest first, with their ids, and with attempts and failures reset \
             to 0. The redrive runs in the background; the same path shows its progress and cancels it. A queue has \
-            one redrive at a time.""")
+            one such redrive at a time. A redrive with `ids` is independent of it, and is complete when it returns. \
+            It fails only if none of the messages can be redriven.""")
     ResponseEntity<Object> begin(
             @PathVariable String queue,
             @RequestBody(required = false) @Nullable RedriveRequest body,
@@ -82,10 +108,12 @@ class RedriveController {
         var found = shardRouter.queue(queue);
         var asked = body == null ? RedriveRequest.DEFAULT : body;
         mutation.check();
-        var of = asked.group() == null
-                ? ShardRouter.of(found)
-                : List.of(ShardRouter.of(found, ShardKey.ofGroup(RequestInput.normal(asked.group()))));
         var task = DataGroupMutation.digest(mutation.key()).substring(0, TASK_LENGTH);
+        var ids = asked.parseIds();
+        if (!ids.isEmpty()) {
+            return redriveNow(found, task, ids, mutation);
+        }
+        var of = ShardRouter.ofGroup(found, SendOptions.group(asked.group()));
         var commands =
                 of.stream().map(shard -> command(shard, task, asked, of.size())).toList();
         if (tasks(found).keySet().stream().anyMatch(other -> !other.equals(task))) {
@@ -101,7 +129,20 @@ class RedriveController {
         }
         return ResponseEntity.accepted()
                 .location(ResourcePath.of("queues", queue, "redrive"))
-                .body(new RedriveStartedView(queue, task, "RUNNING"));
+                .body(new RedriveStartedView(queue, task, "RUNNING", null, null));
+    }
+
+    private ResponseEntity<Object> redriveNow(
+            QueueDefinition queue, String task, List<MessageId> ids, DataGroupMutation mutation) {
+        var skipped = new MessageRedrive(shardRouter).redrive(queue, task, ids, mutation);
+        if (skipped.size() == ids.size()) {
+            return mutation.refuse(skipped.getFirst().problem());
+        }
+        var views = skipped.stream()
+                .map(each -> new SkippedView(each.id().toString(), each.problem().type().code()))
+                .toList();
+        return ResponseEntity.ok(
+                new RedriveStartedView(queue.queue().value(), task, "COMPLETED", ids.size() - views.size(), views));
     }
 
     private Redrive command(Shard shard, String task, RedriveRequest asked, int shards) {

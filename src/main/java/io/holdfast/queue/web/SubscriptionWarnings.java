@@ -45,13 +45,15 @@ final class SubscriptionWarnings {
     }
 
     /** Returns the warnings about pausing sends to a queue with these settings; null if there are none. */
-    static @Nullable List<String> ofSendPause(QueueSettings settings) {
+    static @Nullable List<String> ofSendPause(QueueSettings settings, boolean ofGroup) {
         var subscription = settings.subscription();
         if (subscription == null || subscription.match().isEmpty()) {
             return null;
         }
-        return List.of("while sending is paused, matching publications to the topic " + subscription.topic()
+        return List.of("while sending is paused, matching publications" + (ofGroup ? " of this group" : "")
+                + " to the topic " + subscription.topic()
                 + (subscription.skips() ? " skip this queue" : " fail for all its queues")
-                + "; to stop only the consumers, pause with {\"send\":false,\"receive\":true}");
+                + "; to stop only the consumers, pause" + (ofGroup ? " the group" : "")
+                + " with {\"send\":false,\"receive\":true}");
     }
 }

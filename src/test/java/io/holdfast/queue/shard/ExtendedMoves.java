@@ -52,7 +52,8 @@ final class ExtendedMoves {
                         random.percent(50),
                         random.percent(50),
                         pause.forMillis(),
-                        random.pick(List.of(Directions.values())));
+                        random.pick(List.of(Directions.values())),
+                        null);
             default -> move;
         };
     }

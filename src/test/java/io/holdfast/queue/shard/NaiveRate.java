@@ -12,6 +12,9 @@ final class NaiveRate {
     private final List<Long> deliveries = new ArrayList<>();
     boolean exhausted;
 
+    /** The microsecond at which the deliveries under earlier rates no longer count. */
+    private long inherited;
+
     NaiveRate(DeliveryRate rate) {
         this.rate = rate;
     }
@@ -19,6 +22,18 @@ final class NaiveRate {
     void take(long now) {
         deliveries.add(now);
         exhausted = opens() > now;
+    }
+
+    NaiveRate changed(DeliveryRate next, long now) {
+        var changed = new NaiveRate(next);
+        long owed = Math.clamp(microsFor(rate.burst()) - now * 1_000, 0, next.burst() * interval());
+        changed.inherited = now * 1_000 + owed * changed.interval() / interval();
+        changed.exhausted = changed.opens() > now;
+        return changed;
+    }
+
+    private long interval() {
+        return Math.ceilDiv(1_000 * rate.perMillis(), rate.count());
     }
 
     long opens() {
@@ -31,10 +46,9 @@ final class NaiveRate {
     }
 
     private long microsFor(int more) {
-        long interval = Math.ceilDiv(rate.perMillis() * 1_000, rate.count());
+        long interval = interval();
         return IntStream.range(0, deliveries.size())
                 .mapToLong(i -> deliveries.get(i) * 1_000 + (deliveries.size() - i + more - rate.burst()) * interval)
-                .max()
-                .orElseThrow();
+                .reduce(inherited + (deliveries.size() + more - rate.burst()) * interval, Math::max);
     }
 }

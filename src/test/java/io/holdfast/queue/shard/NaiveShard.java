@@ -1,5 +1,8 @@
 package io.holdfast.queue.shard;
 
+import java.util.Objects;
+import static io.holdfast.core.FeatureBound.ISOLATION;
+import io.holdfast.queue.QueueResult.RedriveOutcome;
 import static io.holdfast.core.FeatureBound.RECLAMATION;
 import static io.holdfast.core.FeatureBound.REVISED_RULES;
 import io.holdfast.core.Event;
@@ -130,6 +133,12 @@ final class NaiveShard {
     long sendPauseEnds = NEVER;
     long receivePauseEnds = NEVER;
 
+    /** The ends of the pauses, by group. */
+    final Map<String, Long> groupSendPauses = new TreeMap<>();
+
+    final Map<String, Long> groupReceivePauses = new TreeMap<>();
+    int refusedBytes;
+
     @Nullable
     Task task;
 
@@ -153,6 +162,7 @@ final class NaiveShard {
     }
 
     void announce() {
+        refusedBytes = bytes() + refusedBytes > share(settings.bytesMax()) ? refusedBytes : 0;
         boolean wasOpen = open;
         open = !receivingPaused && !isThrottled() && count(MessageState.IN_FLIGHT) < share(settings.inFlightMax());
         int more = wasOpen ? Math.min(fresh, claimable()) : claimable();
@@ -201,7 +211,7 @@ final class NaiveShard {
     @Nullable
     Message first(String group) {
         var ready = all(message -> group.equals(message.group) && message.state == MessageState.READY)
-                .findFirst()
+                .min(Comparator.comparingInt(message -> -message.priority))
                 .orElse(null);
         boolean behind = ready != null
                 && settings.onFailure() != OnFailure.SKIP
@@ -213,8 +223,69 @@ final class NaiveShard {
         return behind ? null : ready;
     }
 
+    /** The first ready message of each priority, highest first. */
+    List<Message> heads(String group) {
+        var heads = new TreeMap<Integer, Message>();
+        all(message -> group.equals(message.group) && message.state == MessageState.READY)
+                .forEach(message -> heads.putIfAbsent(-message.priority, message));
+        return List.copyOf(heads.values());
+    }
+
+    long longestWait(Stream<Message> ready) {
+        return ready.mapToLong(message -> at.millis() - message.since).max().orElse(0);
+    }
+
+    boolean isDelayedBySender(String group) {
+        return first(group) == null
+                && all(message -> group.equals(message.group) && message.state == MessageState.DELAYED)
+                        .limit(1)
+                        .anyMatch(message -> message.attempts == 0);
+    }
+
+    QueueResult pauseGroup(QueueCommand.Pause command) {
+        var group = command.group();
+        long ends = command.forMillis() > 0 ? at.millis() + command.forMillis() : NEVER;
+        if (command.directions() != Directions.RECEIVING) {
+            groupSendPauses.compute(group, (_, _) -> command.sending() ? ends : null);
+        }
+        if (command.directions() != Directions.SENDING) {
+            groupReceivePauses.compute(group, (_, _) -> command.receiving() ? ends : null);
+        }
+        refresh(group);
+        return new QueueResult.Paused(groupSendPauses.containsKey(group), groupReceivePauses.containsKey(group));
+    }
+
+    Stream<String> pausedGroups() {
+        return QueueMove.GROUPS.stream()
+                .filter(group -> groupSendPauses.containsKey(group) || groupReceivePauses.containsKey(group));
+    }
+
+    private long groupPauseEnds(String group) {
+        return Math.min(groupSendPauses.getOrDefault(group, NEVER), groupReceivePauses.getOrDefault(group, NEVER));
+    }
+
+    private void passGroupPauses() {
+        for (var group : pausedGroups().sorted(Comparator.comparingLong(this::groupPauseEnds)).toList()) {
+            groupSendPauses.computeIfPresent(group, (_, ends) -> ends > at.millis() ? ends : null);
+            groupReceivePauses.computeIfPresent(group, (_, ends) -> ends > at.millis() ? ends : null);
+            refresh(group);
+        }
+    }
+
+    void changeRates(QueueSettings next) {
+        if (rate != null && !settings.rate().equals(next.rate())) {
+            rate = level < ISOLATION || next.rate() == null ? null : rate.changed(next.rate(), at.millis());
+        }
+        if (!Objects.equals(settings.groupRate(), next.groupRate())) {
+            if (level < ISOLATION || next.groupRate() == null) {
+                groupRates.clear();
+            }
+            groupRates.replaceAll((_, each) -> each.changed(next.groupRate(), at.millis()));
+        }
+    }
+
     int places(String group) {
-        if (doomed.contains(group) || first(group) == null) {
+        if (groupReceivePauses.containsKey(group) || doomed.contains(group) || first(group) == null) {
             return 0;
         }
         int free = Math.max(1, settings.groupConcurrency()) - count(group, MessageState.IN_FLIGHT);
@@ -389,17 +460,34 @@ final class NaiveShard {
         return holder == null ? null : new Id(id, holder.number, holder.fingerprint, holder.sent);
     }
 
+    boolean isFull() {
+        return level >= ISOLATION
+                && (messages.size() >= share(settings.messagesMax())
+                        || bytes() + Math.max(1, refusedBytes) > share(settings.bytesMax()));
+    }
+
     Acceptance check(long number, NewMessage newMessage) {
+        var group = newMessage.group();
+        if (group != null && newMessage.priority() > 0 && settings.hasOrderedGroups()) {
+            return new Acceptance(SendOutcome.GROUP_ORDERED, 0);
+        }
         var before = newMessage.deduplicationId() == null ? null : earlier(newMessage.deduplicationId());
         if (before != null) {
             return before.fingerprint() == newMessage.fingerprint()
                     ? new Acceptance(SendOutcome.DUPLICATE, before.number())
                     : new Acceptance(SendOutcome.ID_REUSED, 0);
         }
-        boolean full = messages.size() >= share(settings.messagesMax())
-                || bytes() + newMessage.payload().bytes().length > share(settings.bytesMax());
-        if (sendingPaused || full) {
-            return new Acceptance(sendingPaused ? SendOutcome.PAUSED : SendOutcome.QUEUE_FULL, 0);
+        if (sendingPaused || (group != null && groupSendPauses.containsKey(group))) {
+            return new Acceptance(sendingPaused ? SendOutcome.PAUSED : SendOutcome.GROUP_PAUSED, 0);
+        }
+        long groupLimit = settings.groupMessagesMax();
+        if (group != null && groupLimit > 0 && all(other -> group.equals(other.group)).count() >= groupLimit) {
+            return new Acceptance(SendOutcome.GROUP_FULL, 0);
+        }
+        int size = newMessage.payload().bytes().length;
+        if (messages.size() >= share(settings.messagesMax()) || bytes() + size > share(settings.bytesMax())) {
+            refusedBytes = level >= ISOLATION && size <= share(settings.bytesMax()) ? size : refusedBytes;
+            return new Acceptance(SendOutcome.QUEUE_FULL, 0);
         }
         return new Acceptance(SendOutcome.SENT, number);
     }
@@ -433,6 +521,7 @@ final class NaiveShard {
             delayed(message, available);
         }
         shardCounters.sent++;
+        refusedBytes = 0;
         return new Acceptance(SendOutcome.SENT, number);
     }
 
@@ -669,6 +758,7 @@ final class NaiveShard {
         int purged = 0;
         for (var message : messages.descendingMap().values().stream().toList()) {
             boolean meant = command.states().contains(message.state)
+                    && (command.group() == null || command.group().equals(message.group))
                     && at.millis() - message.sent >= command.ageMillisMin()
                     && (command.upTo() == 0 || message.number <= command.upTo());
             if (meant) {
@@ -753,6 +843,27 @@ final class NaiveShard {
         }
     }
 
+    QueueResult redrive(QueueCommand.RedriveMessages command) {
+        var outcomes = new ArrayList<RedriveOutcome>();
+        long before = shardCounters.redriven;
+        for (var number : command.messages()) {
+            var message = messages.get(number.value());
+            if (message == null || message.state != MessageState.DEAD) {
+                outcomes.add(message == null ? RedriveOutcome.UNKNOWN : RedriveOutcome.NOT_DEAD);
+            } else if (message.pendingId == null || reserve(message)) {
+                redrive(message);
+                outcomes.add(RedriveOutcome.REDRIVEN);
+            } else {
+                outcomes.add(RedriveOutcome.ID_HELD);
+            }
+        }
+        if (shardCounters.redriven > before) {
+            events.add(new QueueEvent.RedriveBegun(shard, command.task(), outcomes.size()));
+            events.add(new QueueEvent.RedriveEnded(shard, command.task(), shardCounters.redriven - before, false));
+        }
+        return new QueueResult.Redriven(outcomes);
+    }
+
     private void redrive(Message message) {
         message.reason = "";
         message.said = false;
@@ -770,6 +881,7 @@ final class NaiveShard {
     long nextDue() {
         long next = Math.min(pauseEnds(), task == null ? NEVER : task.next);
         next = Math.min(next, Math.min(idDue(), isThrottled() ? rate.opens() : NEVER));
+        next = pausedGroups().mapToLong(this::groupPauseEnds).reduce(next, Math::min);
         next = groupRates.values().stream().mapToLong(NaiveRate::due).reduce(next, Math::min);
         next = Math.min(next, all(_ -> true).mapToLong(this::keptUntil).min().orElse(NEVER));
         return Math.min(next, all(_ -> true).mapToLong(Message::due).min().orElse(NEVER));
@@ -816,6 +928,7 @@ final class NaiveShard {
             receivingPaused &= receivePauseEnds > at.millis();
             events.add(new QueueEvent.Paused(shard, sendingPaused, receivingPaused));
         }
+        passGroupPauses();
         passRatesAndIds();
         if (task != null && task.next <= at.millis()) {
             stepRedrive();
@@ -934,6 +1047,9 @@ final class NaiveShard {
             return until(WaitReason.PAUSED, receivePauseEnds);
         }
         if (ready != null && ready.group != null) {
+            if (groupReceivePauses.containsKey(ready.group)) {
+                return until(WaitReason.GROUP_PAUSED, groupReceivePauses.get(ready.group));
+            }
             var delayed = all(other -> ready.group.equals(other.group)
                             && other.state == MessageState.DELAYED
                             && other.number < ready.number)

@@ -59,7 +59,7 @@ final class QueueInvariants {
             hold(!acked.contains(new Copy(shard, lease.message())), "INV-3: an acked message came back: " + lease);
             lastLease = lease.lease();
             if (lease.group() != null) {
-                var before = groups.put(lease.group(), lease.message());
+                var before = groups.put(lease.group() + "/" + lease.priority(), lease.message());
                 hold(before == null || before < lease.message(), "INV-4: a batch out of order: " + leases);
             }
         }

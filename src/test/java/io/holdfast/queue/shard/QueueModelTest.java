@@ -45,13 +45,21 @@ class QueueModelTest {
         });
     }
 
+    @Test
+    void operationsOnGroupsMatchTheReferenceModel() {
+        Seeds.count(40).thorough(200).soak(200_000).forEach(seed -> {
+            var paging = seed % 2 == 0 ? BacklogPaging.Size.USUAL : new BacklogPaging.Size(1, 2);
+            CommandShrinker.run(GroupMoves.draw(new SeededRandom(seed), MOVES), moves -> QueueRun.play(moves, paging));
+        });
+    }
+
     private static void play(long seed, BacklogPaging.Size paging) {
         CommandShrinker.run(QueueMove.draw(new SeededRandom(seed), MOVES), moves -> QueueRun.play(moves, paging));
     }
 
     @Test
     void generatorCoversEveryOperationType() {
-        var kinds = ExtendedMoves.draw(new SeededRandom(1), 2_000).stream()
+        var kinds = GroupMoves.draw(new SeededRandom(1), 2_000).stream()
                 .map(Object::getClass)
                 .collect(Collectors.toSet());
         var all = Arrays.stream(QueueMove.class.getPermittedSubclasses()).collect(Collectors.toSet());

@@ -54,9 +54,9 @@ sealed interface QueueMove {
 
     record RescheduleMove(Shard shard, int back, long delayMillis, int priority) implements QueueMove {}
 
-    record PurgeMove(Shard shard, List<MessageState> states, long ageMillis, int back) implements QueueMove {}
+    record PurgeMove(Shard shard, List<MessageState> states, long ageMillis, int back, @Nullable String group) implements QueueMove {}
 
-    record PauseMove(Shard shard, boolean sending, boolean receiving, long forMillis, Directions directions)
+    record PauseMove(Shard shard, boolean sending, boolean receiving, long forMillis, Directions directions, @Nullable String group)
             implements QueueMove {}
 
     record RedriveMove(
@@ -65,6 +65,9 @@ sealed interface QueueMove {
             @Nullable String group,
             @Nullable String reason,
             int perSecond) implements QueueMove {}
+
+    /** @param back selects ten current or past messages, counting back from the newest (0) */
+    record RedriveMessagesMove(Shard shard, int back) implements QueueMove {}
 
     record CancelRedriveMove(Shard shard, String task) implements QueueMove {}
 
@@ -111,7 +114,7 @@ sealed interface QueueMove {
         }
         if (dice < 75) {
             return new PurgeMove(
-                    shard, states(seededRandom), some(seededRandom, 60, 3_000), seededRandom.below(20) - 5);
+                    shard, states(seededRandom), some(seededRandom, 60, 3_000), seededRandom.below(20) - 5, null);
         }
         if (dice < 77) {
             return new PauseMove(
@@ -119,7 +122,8 @@ sealed interface QueueMove {
                     seededRandom.percent(30),
                     seededRandom.percent(30),
                     some(seededRandom, 30, 3_000),
-                    Directions.BOTH);
+                    Directions.BOTH,
+                    null);
         }
         if (dice < 81) {
             return revive(seededRandom, shard);

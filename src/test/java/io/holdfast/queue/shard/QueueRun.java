@@ -1,5 +1,8 @@
 package io.holdfast.queue.shard;
 
+import io.holdfast.core.FeatureBound;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import io.holdfast.queue.shard.QueuePrimitive;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,7 +38,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -116,13 +118,21 @@ final class QueueRun {
                         sweep.shard(),
                         sweep.states(),
                         sweep.ageMillis(),
-                        sweep.back() < 0 ? 0 : number(sweep.shard(), sweep.back()));
+                        sweep.back() < 0 ? 0 : number(sweep.shard(), sweep.back()),
+                        sweep.group());
             case QueueMove.PauseMove halt ->
                 new QueueCommand.Pause(
-                        halt.shard(), halt.sending(), halt.receiving(), halt.forMillis(), halt.directions());
+                        halt.shard(), halt.sending(), halt.receiving(), halt.forMillis(), halt.directions(), halt.group());
             case QueueMove.RedriveMove revive ->
                 new QueueCommand.Redrive(
                         revive.shard(), revive.task(), revive.group(), revive.reason(), revive.perSecond());
+            case QueueMove.RedriveMessagesMove(var shard, int back) ->
+                new QueueCommand.RedriveMessages(
+                        shard,
+                        "listed",
+                        IntStream.range(back, back + 10)
+                                .mapToObj(each -> new QueueCommand.MessageNumber(number(shard, each)))
+                                .toList());
             case QueueMove.CancelRedriveMove stop -> new QueueCommand.CancelRedrive(stop.shard(), stop.task());
             case QueueMove.Pass _, QueueMove.PublishMove _, QueueMove.Reload _ ->
                 throw new IllegalArgumentException("no command: " + move);
@@ -289,12 +299,7 @@ final class QueueRun {
         }
         shard.begin(at, events);
         if (command.birth() == shard.birth && command.version() > shard.version) {
-            if (!Objects.equals(shard.settings.rate(), command.settings().rate())) {
-                shard.rate = null;
-            }
-            if (!Objects.equals(shard.settings.groupRate(), command.settings().groupRate())) {
-                shard.groupRates.clear();
-            }
+            shard.changeRates(command.settings());
             shard.version = command.version();
             shard.settings = command.settings();
             QueueMove.GROUPS.forEach(shard::refresh);
@@ -327,6 +332,8 @@ final class QueueRun {
             case QueueCommand.Cancel cancel -> cancel(shard, cancel);
             case QueueCommand.Reschedule reschedule -> reschedule(shard, reschedule);
             case QueueCommand.Purge purge -> shard.purge(purge);
+            case QueueCommand.RedriveMessages listed -> shard.redrive(listed);
+            case QueueCommand.Pause pause when pause.group() != null -> shard.pauseGroup(pause);
             case QueueCommand.Pause pause -> {
                 shard.pause(pause);
                 yield new QueueResult.Paused(shard.sendingPaused, shard.receivingPaused);
@@ -372,6 +379,7 @@ final class QueueRun {
             case DEAD -> new Refused(Reason.DEAD);
             case READY, DELAYED ->
                 message.group != null && command.priority() >= 0
+                                && (shard.level < FeatureBound.ISOLATION || shard.settings.hasOrderedGroups())
                         ? new Refused(Reason.GROUPED)
                         : shard.reschedule(message, command);
         };
@@ -451,6 +459,20 @@ final class QueueRun {
         same(shard.all(_ -> true).map(shard::view).toList(), peek(name, shard.messages.size()), "messages of " + name);
         same(groupsOf(shard), ((GroupViews) machine.query(new QueueQuery.Groups(name, "", 100), now)).groups(), name);
         invariants.stands(name, view);
+        checkAges(shard, view);
+    }
+
+    /** Whatever holds back a message, an age reports the wait, unless a sender has requested it. */
+    private void checkAges(NaiveShard shard, ShardView view) {
+        var blocked = (QueueQueryResult.BlockedAge) machine.query(new QueueQuery.OldestBlocked(shard.shard, ""), now);
+        var ungrouped = shard.all(message -> message.group == null && message.state == MessageState.READY);
+        var grouped = QueueMove.GROUPS.stream()
+                .filter(group -> !shard.isDelayedBySender(group))
+                .flatMap(group -> shard.heads(group).stream());
+        same(
+                shard.longestWait(Stream.concat(ungrouped, grouped)),
+                Math.max(view.oldestReadyMillis(), blocked.millis()),
+                "the longest wait");
     }
 
     private List<QueueQueryResult.MessageView> peek(Shard name, int count) {
@@ -472,12 +494,19 @@ final class QueueRun {
                             .count())
                     .toList();
             if (counts.get(0) + counts.get(1) + counts.get(2) > 0) {
-                var waiting = shard.all(message -> group.equals(message.group) && message.state == MessageState.READY)
-                        .findFirst()
-                        .map(shard::waiting)
-                        .orElse(null);
+                var heads = shard.heads(group);
+                boolean hasDetails = shard.level >= FeatureBound.ISOLATION;
                 views.add(new GroupView(
-                        group, counts.get(0), counts.get(1), counts.get(2), !shard.ring.contains(group), waiting));
+                        group,
+                        counts.get(0),
+                        counts.get(1),
+                        counts.get(2),
+                        !shard.ring.contains(group),
+                        heads.isEmpty() ? null : shard.waiting(heads.getFirst()),
+                        hasDetails ? counts.get(3) : 0,
+                        hasDetails ? shard.longestWait(heads.stream()) : 0,
+                        shard.groupSendPauses.containsKey(group),
+                        shard.groupReceivePauses.containsKey(group)));
             }
         }
         return views;
@@ -507,7 +536,9 @@ final class QueueRun {
                 redriveOf(shard),
                 shard.shardCounters.counts(),
                 shard.lastRedrive,
-                shard.flow());
+                shard.flow(),
+                shard.isFull(),
+                (int) shard.pausedGroups().count());
     }
 
     private static QueueQueryResult.@Nullable RedriveView redriveOf(NaiveShard shard) {
@@ -521,7 +552,7 @@ final class QueueRun {
     private long oldestReady(NaiveShard shard) {
         return shard.all(message -> message.state == MessageState.READY)
                 .filter(message -> message.group == null
-                        || (shard.ring.contains(message.group) && shard.first(message.group) == message))
+                        || (shard.ring.contains(message.group) && shard.heads(message.group).contains(message)))
                 .mapToLong(message -> now - message.since)
                 .max()
                 .orElse(0);

@@ -1,0 +1,114 @@
+package io.holdfast.queue.shard;
+
+import io.holdfast.queue.QueueQuery;
+import java.util.ArrayList;
+import java.util.List;
+import io.holdfast.queue.QueueLimits;
+import io.holdfast.core.FeatureBound;
+import java.util.Comparator;
+import io.holdfast.queue.QueueQueryResult.BlockedAge;
+import io.holdfast.queue.QueueQueryResult.GroupViews;
+import io.holdfast.queue.QueueQueryResult.GroupView;
+/** Answers the queries about the message groups of a shard. Each scans a bounded number and changes nothing. */
+final class GroupQueries {
+
+    private final ShardState state;
+    private final long now;
+
+    GroupQueries(ShardState state, long now) {
+        this.state = state;
+        this.now = now;
+    }
+
+    GroupViews page(QueueQuery.Groups query) {
+        return switch (query.selection()) {
+            case ALL -> all(query);
+            case PAUSED -> paused(query);
+            case LARGEST -> largest(query);
+        };
+    }
+
+    private GroupViews all(QueueQuery.Groups query) {
+        var views = new ArrayList<GroupView>();
+        var last = query.after();
+        int looked = 0;
+        for (var group : state.groups.after(query.after()).values()) {
+            if (views.size() == query.limit() || looked++ == QueueLimits.SCAN_MAX) {
+                return new GroupViews(views, last);
+            }
+            last = group.name;
+            if (group.alive() > 0) {
+                views.add(view(group.name));
+            }
+        }
+        return new GroupViews(views, "");
+    }
+
+    private GroupViews paused(QueueQuery.Groups query) {
+        var names = state.groupPauses.after(query.after());
+        var views = names.stream().limit(query.limit()).map(this::view).toList();
+        return new GroupViews(views, views.size() < names.size() ? views.getLast().group() : "");
+    }
+
+    private GroupViews largest(QueueQuery.Groups query) {
+        var scanned = scan(query.after());
+        var views = scanned.stream()
+                .filter(group -> group.alive() > 0)
+                .sorted(Comparator.comparingInt(MessageGroup::ready).reversed())
+                .limit(query.limit())
+                .map(group -> view(group.name))
+                .toList();
+        return new GroupViews(views, cursorAfter(scanned));
+    }
+
+    BlockedAge oldestBlocked(String after) {
+        if (state.groups.alive == state.groups.turns.size()) {
+            return new BlockedAge(0, "");
+        }
+        var scanned = scan(after);
+        long oldest = scanned.stream()
+                .filter(group -> !group.waiting && group.ready() > 0 && !isDelayedBySender(group))
+                .mapToLong(MessageGroup::readySince)
+                .reduce(now, Math::min);
+        return new BlockedAge(now - oldest, cursorAfter(scanned));
+    }
+
+    private boolean isDelayedBySender(MessageGroup group) {
+        return state.isBehindDelay(group, group.firstReady()) && state.slab.attempts(group.firstDelayed()) == 0;
+    }
+
+    /** Iterates, because a stream would first count all remaining groups. */
+    private List<MessageGroup> scan(String after) {
+        var scanned = new ArrayList<MessageGroup>();
+        var groups = state.groups.after(after).values().iterator();
+        while (groups.hasNext() && scanned.size() < QueueLimits.SCAN_MAX) {
+            scanned.add(groups.next());
+        }
+        return scanned;
+    }
+
+    private static String cursorAfter(List<MessageGroup> scanned) {
+        return scanned.size() == QueueLimits.SCAN_MAX ? scanned.getLast().name : "";
+    }
+
+    private GroupView view(String name) {
+        boolean sendingPaused = state.groupPauses.sending(name).active();
+        boolean receivingPaused = state.groupPauses.receiving(name).active();
+        var group = state.groups.find(name);
+        if (group == null) {
+            return new GroupView(name, 0, 0, 0, true, null, 0, 0, sendingPaused, receivingPaused);
+        }
+        boolean hasDetails = state.follows(FeatureBound.ISOLATION);
+        return new GroupView(
+                name,
+                group.ready(),
+                group.inFlight,
+                group.delayed(),
+                !group.waiting,
+                new DeliveryOutlook(state, now).ofMessage(group.firstReady()),
+                hasDetails ? group.members - group.alive() : 0,
+                hasDetails ? now - Math.min(now, group.readySince()) : 0,
+                sendingPaused,
+                receivingPaused);
+    }
+}
