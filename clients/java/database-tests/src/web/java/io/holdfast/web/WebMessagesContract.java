@@ -117,8 +117,9 @@ abstract class WebMessagesContract {
             assertThatThrownBy(() -> inTransaction(() -> template.sendAfterCommit("web-out", message)))
                     .isInstanceOf(IllegalArgumentException.class);
         }
-        assertThatThrownBy(() -> inTransaction(() -> template.publishAfterCommit("web-sales", "a..b", "x")))
-                .hasMessageContaining("single dots");
+        var subject = "a".repeat(1_025);
+        assertThatThrownBy(() -> inTransaction(() -> template.publishAfterCommit("web-sales", subject, "x")))
+                .hasMessageContaining("attribute subject");
     }
 
     @Test

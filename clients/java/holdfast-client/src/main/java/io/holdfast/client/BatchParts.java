@@ -16,12 +16,16 @@ record BatchParts<T>(List<List<T>> parts) {
 
     /** @param size the approximate bytes of an item; one that exceeds the limit is sent alone */
     static <T> BatchParts<T> of(Collection<T> items, int countMax, ToIntFunction<T> size) {
+        return of(items, countMax, BYTES_MAX, size);
+    }
+
+    static <T> BatchParts<T> of(Collection<T> items, int countMax, int bytesMax, ToIntFunction<T> size) {
         var parts = new ArrayList<List<T>>();
         var part = new ArrayList<T>();
         long bytes = 0;
         for (var item : items) {
             int itemBytes = size.applyAsInt(item);
-            if (part.isEmpty() || part.size() == countMax || bytes + itemBytes > BYTES_MAX) {
+            if (part.isEmpty() || part.size() == countMax || bytes + itemBytes > bytesMax) {
                 part = new ArrayList<>();
                 parts.add(part);
                 bytes = 0;
@@ -69,7 +73,7 @@ record BatchParts<T>(List<List<T>> parts) {
 
     /** Returns whether a node has rejected an item for its content, so that resending it cannot succeed. */
     static boolean isInvalid(HoldfastException failure) {
-        return List.of("bad-request", "body-too-large", "deduplication-id-reused")
+        return List.of("bad-request", "body-too-large", "deduplication-id-reused", "subject-unmatched")
                 .contains(failure.code());
     }
 

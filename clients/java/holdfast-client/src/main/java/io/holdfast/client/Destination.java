@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -14,6 +15,14 @@ interface Destination<R> {
     Request request(Message message);
 
     Request batchRequest(List<Message> messages);
+
+    /** Returns the approximate size at which a batch is split. */
+    default int batchBytesMax() {
+        return BatchParts.BYTES_MAX;
+    }
+
+    /** Reads the definitions of the queues that can reject a message. */
+    List<JsonObject> definitions(Duration limit);
 
     /** Reads the response for an accepted message, or its item in the response to a batch. */
     R result(JsonObject accepted);

@@ -1,6 +1,7 @@
 package io.holdfast.client;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -44,18 +45,19 @@ public final class Holdfast implements AutoCloseable {
             Duration cacheLimit,
             long localCopyBytes) {
         this.cluster = cluster;
-        queues = new Queues(cluster, background, sendInterceptor);
+        var process = processName(session.get("name"), host);
+        queues = new Queues(cluster, background, sendInterceptor, process);
         var sessions = new Sessions(cluster, background, counters, session);
         context = new ClientContext(cluster, background, sessions, new Cleanups(cluster, background));
         locks = new Locks(new LockRequests(context, counters), host, lockObserver);
-        var lease = new CopyLease(cluster, background, processName(session.get("name"), host), localCopyBytes);
+        var lease = new CopyLease(cluster, background, process, localCopyBytes);
         caches = new Caches(new CacheCircuitBreaker(cluster, background, cacheLimit), background, lease);
     }
 
     /** Returns a valid name, whatever the session and the host are called. */
     private static String processName(Object session, String host) {
         var name = (ProcessHandle.current().pid() + "@" + host + ":" + session).replaceAll("[^\\w.@:-]", "_");
-        return name.substring(0, Math.min(name.length(), 255));
+        return name.substring(0, Math.min(name.length(), 128));
     }
 
     /** Creates a client with default settings and no API key. It connects when it is first used. */
@@ -95,7 +97,21 @@ public final class Holdfast implements AutoCloseable {
 
     /** Returns the named topic. Topics need not be created. */
     public Topic topic(String name) {
-        return new Topic(context, queues, new TopicEndpoint(cluster, name, false, null));
+        return new Topic(context, queues, new TopicEndpoint(cluster, name, false, false, null));
+    }
+
+    /** Returns the queues that a query selects. The server searches and sorts them. */
+    public List<QueueSummary> queues(QueueQuery query) {
+        return Pages.read(cluster, Request.path("queues"), query.values.members()).stream()
+                .map(QueueSummary::of)
+                .toList();
+    }
+
+    /** Returns the topics that have subscriptions and whose names have the prefix, which may be empty. */
+    public List<TopicSummary> topics(String prefix) {
+        return Pages.read(cluster, Request.path("topics"), Map.of("prefix", prefix)).stream()
+                .map(TopicSummary::of)
+                .toList();
     }
 
     /** Creates a queue that belongs to this client's session. Its name is the prefix, {@code .tmp-} and a random part. */

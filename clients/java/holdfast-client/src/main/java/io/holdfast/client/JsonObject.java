@@ -38,6 +38,14 @@ record JsonObject(Map<?, ?> members) {
         return members.get(name) instanceof List<?> items ? List.copyOf(items) : List.of();
     }
 
+    boolean isTrue(String name) {
+        return Boolean.TRUE.equals(members.get(name));
+    }
+
+    List<String> texts(String name) {
+        return list(name).stream().map(Object::toString).toList();
+    }
+
     List<JsonObject> objects(String name) {
         return list(name).stream().map(JsonObject::of).toList();
     }

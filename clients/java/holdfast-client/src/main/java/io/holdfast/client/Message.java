@@ -52,7 +52,7 @@ public final class Message {
         return with("deduplicationId", id);
     }
 
-    /** Sets the priority, from 0 to 9. Higher priorities are delivered first. A message in a group cannot have one. */
+    /** Sets the priority, from 0 to 9. Higher priorities are delivered first. Ordered groups have no priorities. */
     public Message priority(int priority) {
         return with("priority", priority);
     }

@@ -5,6 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 
@@ -19,13 +21,15 @@ final class MessageLimits {
     private static final Duration PROBE_LIMIT = Duration.ofSeconds(6);
     private static final Pattern ATTRIBUTE_NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
     private static final Pattern CONTENT_TYPE = Pattern.compile("[ -~]{1,255}");
-    private static final Pattern SUBJECT = Pattern.compile("([^.*#\\p{Cc}]+([.][^.*#\\p{Cc}]+){0,62})?");
 
     /** The largest body that the cluster is assumed to accept. */
     private final AtomicInteger acceptedBytes = new AtomicInteger(DEFAULT_BODY_BYTES_MAX);
 
     /** Follows a probe that timed out, so that the other messages of a batch do not wait as well. */
     private volatile Wait suspension = Wait.NONE;
+
+    /** The destinations that are briefly assumed to have unordered groups, so that a batch needs only one request. */
+    private final Map<Destination<?>, Wait> unordered = new ConcurrentHashMap<>();
 
     void check(Message message, Destination<?> destination) {
         checkOptions(message);
@@ -46,13 +50,28 @@ final class MessageLimits {
         if (size > acceptedBytes.get() && suspension.isOver()) {
             probe(size, destination);
         }
+        if (!message.groupName().isEmpty()
+                && !message.option("priority").orElse("0").equals("0")) {
+            requireUnorderedGroups(destination);
+        }
     }
 
-    static void checkSubject(String subject) {
-        requireRange("the size in bytes of a subject", bytes(normalize(subject)), 0, 255);
-        require(
-                SUBJECT.matcher(subject).matches(),
-                "the subject \"" + subject + "\" must have up to 63 words without * and #, separated by single dots");
+    private void requireUnorderedGroups(Destination<?> destination) {
+        unordered.values().removeIf(Wait::isOver);
+        if (unordered.containsKey(destination)) {
+            return;
+        }
+        try {
+            for (var queue : destination.definitions(PROBE_LIMIT)) {
+                require(
+                        queue.number("groupConcurrency", 0) > 0,
+                        "a message in a group cannot have a priority, because the queue " + queue.text("queue")
+                                + " has no groupConcurrency; omit one of them");
+            }
+        } catch (ClusterUnavailableException e) {
+            LOG.log(Level.WARNING, "could not check whether groups may have priorities: {0}", e.getMessage());
+        }
+        unordered.put(destination, Wait.of(Duration.ofSeconds(1)));
     }
 
     private static void checkOptions(Message message) {
@@ -63,9 +82,6 @@ final class MessageLimits {
                 .ifPresent(id -> requireRange("the length of a deduplication id", id.length(), 1, 128));
         int priority = message.option("priority").map(Integer::parseInt).orElse(0);
         requireRange("the priority", priority, 0, PRIORITY_MAX);
-        require(
-                priority == 0 || message.groupName().isEmpty(),
-                "a message in a group cannot have a priority; omit one of them");
         for (var name : List.of("delay", "ttl")) {
             long millis = Long.parseLong(message.option(name).orElse("0ms").replace("ms", ""));
             require(

@@ -20,6 +20,9 @@ public final class MessageQueue {
     /** The maximum number of messages in one request. */
     public static final int BATCH_MAX = 100;
 
+    /** How long a node purges before it responds. */
+    private static final Duration PURGE_STEP = Duration.ofSeconds(5);
+
     private static final System.Logger LOG = System.getLogger(MessageQueue.class.getName());
 
     final BackgroundTasks background;
@@ -40,7 +43,7 @@ public final class MessageQueue {
         interceptor = queues.interceptor;
         cluster = shared.endpoint().cluster();
         name = shared.endpoint().name();
-        endpoint = new QueueEndpoint(cluster, name, guard);
+        endpoint = new QueueEndpoint(cluster, name, shared.endpoint().consumer(), guard);
         isGuarded = guard != null;
     }
 
@@ -49,7 +52,7 @@ public final class MessageQueue {
         return name;
     }
 
-    /** Returns a view of this queue whose sends, receives and settlements fail once the guard's lock is lost. */
+    /** Returns a view of this queue whose changes to messages, groups and schedules fail once the guard's lock is lost. */
     public MessageQueue guardedBy(Guard guard) {
         return new MessageQueue(shared, queues, guard);
     }
@@ -62,12 +65,22 @@ public final class MessageQueue {
     /** Like {@link #createIfMissing(QueueSettings)}, with the settings named as in the HTTP API. */
     public boolean createIfMissing(Map<String, ?> settings) {
         var request = Request.put(Request.path("queues", name), settings).header("If-None-Match", "*");
-        return cluster.send(request.accepting(412)).status() != 412;
+        return QueueCreation.logWarnings(cluster.send(request.accepting(412))).status() != 412;
     }
 
     /** Creates the queue or replaces its settings. Those not given revert to their defaults, except for the shards. */
     public void define(QueueSettings settings) {
-        cluster.send(Request.put(Request.path("queues", name), settings.values.members()));
+        QueueCreation.logWarnings(cluster.send(Request.put(endpoint.path(""), settings.values.members())));
+    }
+
+    /** Changes the given settings of the existing queue, and keeps the others. A {@link Rate} is replaced as a whole. */
+    public void update(QueueSettings changes) {
+        update(changes.toPatch());
+    }
+
+    /** Applies a JSON merge patch to the settings, named as in the HTTP API. A null value restores the default. */
+    public void update(Map<String, ?> patch) {
+        QueueCreation.logWarnings(cluster.send(Request.patch(endpoint.path(""), patch)));
     }
 
     /**
@@ -81,7 +94,8 @@ public final class MessageQueue {
 
     /**
      * Checks a message that will be sent later against the limits on its body, options and attributes. Only a body of
-     * more than 256 KiB needs a request; if that request fails, the size is assumed to be acceptable.
+     * more than 256 KiB, or a priority within a group, needs a request. While the cluster is unavailable, both are
+     * assumed to be acceptable.
      *
      * @throws IllegalArgumentException if the cluster would reject the message
      */
@@ -206,6 +220,121 @@ public final class MessageQueue {
             }
             stale.add(message);
         }
+    }
+
+    /**
+     * Makes 1 to {@value #BATCH_MAX} dead letters ready again.
+     *
+     * @return the ids that were skipped, for example because their messages are not dead
+     * @throws HoldfastException with the problem of the first id, if no message can be redriven
+     */
+    public List<String> redrive(Collection<String> ids) {
+        var reply = endpoint.send(Request.post(endpoint.path("/redrive"), Map.of("ids", List.copyOf(ids))));
+        return reply.json().objects("skipped").stream()
+                .map(row -> row.text("id"))
+                .toList();
+    }
+
+    /** Ends the delay or backoff of a message. */
+    public void deliverNow(String id) {
+        endpoint.send(Request.patch(Request.path("queues", name, "messages", id), Map.of("delay", "0s")));
+    }
+
+    /** Pauses one message group until it is resumed. */
+    public void pauseGroup(String group, PauseScope scope) {
+        pause(group, scope, Settings.NONE);
+    }
+
+    /** Pauses one message group for the given time. */
+    public void pauseGroup(String group, PauseScope scope, Duration time) {
+        pause(group, scope, Settings.NONE.with("for", time));
+    }
+
+    private void pause(String group, PauseScope scope, Settings options) {
+        var body = options.with("group", group)
+                .with("send", !scope.equals(PauseScope.RECEIVING))
+                .with("receive", !scope.equals(PauseScope.SENDING));
+        endpoint.send(Request.post(endpoint.path("/pause"), body.members()));
+    }
+
+    /** Ends the pause of one message group. */
+    public void resumeGroup(String group) {
+        // An older node would ignore the group in a request to /resume, and resume the queue.
+        endpoint.send(Request.post(endpoint.path("/pause"), Map.of("group", group, "send", false, "receive", false)));
+    }
+
+    /** Deletes the ready, delayed and dead messages of one group, and returns their number. */
+    public long purgeGroup(String group) {
+        var body = Settings.NONE.with("group", group);
+        long purged = 0;
+        while (true) {
+            var step = endpoint.send(Request.post(endpoint.path("/purge"), body.members())
+                            .held(PURGE_STEP))
+                    .json();
+            purged += step.number("purged", 0);
+            if (!step.isTrue("more")) {
+                return purged;
+            }
+            body = body.with("upTo", step.list("upTo"));
+        }
+    }
+
+    /** Returns the consumers on all nodes. If a node or shard is missing from the result, a warning is logged. */
+    public List<QueueConsumer> consumers() {
+        return Pages.read(cluster, endpoint.path("/consumers"), Map.of()).stream()
+                .map(QueueConsumer::of)
+                .toList();
+    }
+
+    /**
+     * Creates or replaces a schedule, by which the cluster sends a message to this queue once per occurrence. Repeating
+     * the call changes nothing, so every instance of an application can make it at startup. The queue must have one shard.
+     */
+    public ScheduleStatus schedule(String schedule, ScheduleSettings settings, Message message) {
+        var body = settings.values.with("message", message.toBatchItem());
+        return ScheduleStatus.of(endpoint.send(Request.put(schedulePath(schedule), body.members()))
+                .json());
+    }
+
+    /** Returns the schedules of this queue, ordered by name. */
+    public List<ScheduleStatus> schedules() {
+        return Pages.read(cluster, endpoint.path("/schedules"), Map.of()).stream()
+                .map(ScheduleStatus::of)
+                .toList();
+    }
+
+    /** Pauses a schedule until it is resumed. */
+    public void pauseSchedule(String schedule) {
+        endpoint.send(Request.post(schedulePath(schedule) + "/pause", Map.of()));
+    }
+
+    /** Resumes a schedule. The occurrences during its pause are not sent. */
+    public void resumeSchedule(String schedule) {
+        endpoint.send(Request.post(schedulePath(schedule) + "/resume", Map.of()));
+    }
+
+    /**
+     * Sends the message of a schedule now, and returns its id.
+     *
+     * @throws HoldfastException with the code {@code schedule-overlap} if the previous message must finish first
+     */
+    public String runSchedule(String schedule) {
+        return endpoint.send(Request.post(schedulePath(schedule) + "/run", Map.of()))
+                .json()
+                .requiredText("id");
+    }
+
+    /** Deletes a schedule, and returns whether it existed. The messages that it has sent remain. */
+    public boolean unschedule(String schedule) {
+        var reply = endpoint.send(Request.delete(schedulePath(schedule)).accepting(404));
+        if (reply.status() == 404 && !reply.problem().code().equals("schedule-unknown")) {
+            throw reply.problem();
+        }
+        return reply.status() != 404;
+    }
+
+    private String schedulePath(String schedule) {
+        return Request.path("queues", name, "schedules", Utf8.requireValid(schedule));
     }
 
     void settle(Settlement settlement) {

@@ -1,15 +1,17 @@
 package io.holdfast.client;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
  * Sends the requests of one queue, each for a single caller.
  *
+ * @param consumer the name under which this client receives
  * @param guard the precondition of every request, or null
  */
-record QueueEndpoint(ClusterClient cluster, String name, Guard guard) implements Destination<String> {
+record QueueEndpoint(ClusterClient cluster, String name, String consumer, Guard guard) implements Destination<String> {
 
     private static final Duration POLL_MAX = Duration.ofSeconds(20);
 
@@ -35,6 +37,11 @@ record QueueEndpoint(ClusterClient cluster, String name, Guard guard) implements
     public Request batchRequest(List<Message> messages) {
         var items = messages.stream().map(Message::toBatchItem).toList();
         return Request.post(path("/messages/batch"), Map.of("messages", items)).guardedBy(guard);
+    }
+
+    @Override
+    public List<JsonObject> definitions(Duration limit) {
+        return List.of(cluster.send(Request.get(path("")).within(limit)).json());
     }
 
     void settle(Settlement settlement) {
@@ -63,7 +70,9 @@ record QueueEndpoint(ClusterClient cluster, String name, Guard guard) implements
         }
     }
 
-    Request receiveRequest(List<String> acknowledged, Map<String, ?> options) {
+    Request receiveRequest(List<String> acknowledged, Map<String, ?> limits) {
+        var options = new LinkedHashMap<String, Object>(limits);
+        options.put("consumer", consumer);
         var request = acknowledged.isEmpty()
                 ? Request.post(path("/receive"), options)
                 : Request.post(path("/settle"), Map.of("acks", acknowledged, "receive", options));

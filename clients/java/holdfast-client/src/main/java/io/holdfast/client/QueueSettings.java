@@ -1,8 +1,11 @@
 package io.holdfast.client;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a queue. Instances are immutable; each method returns a modified copy. The server supplies the
@@ -153,6 +156,11 @@ public final class QueueSettings {
         return new QueueSettings(values.with("match", patterns.length == 0 ? List.of("#") : List.of(patterns)));
     }
 
+    /** Lets a subscription receive no further publications, so that it can be drained before it is deleted. */
+    public QueueSettings matchNothing() {
+        return new QueueSettings(values.with("match", List.of()));
+    }
+
     /** Sets the action of a full subscription. The default is to reject, except for temporary queues. */
     public QueueSettings whenFull(WhenFull action) {
         return new QueueSettings(values.with("whenFull", action));
@@ -174,6 +182,24 @@ public final class QueueSettings {
     /** Limits the deliveries of each group, including redeliveries. */
     public QueueSettings groupRate(Rate limit) {
         return new QueueSettings(values.with("groupRate", limit.toJson()));
+    }
+
+    /** Sets the maximum number of messages of each group, including dead letters. By default there is none. */
+    public QueueSettings groupMessagesMax(long count) {
+        return new QueueSettings(values.with("groupMessagesMax", count));
+    }
+
+    /** Returns a merge patch, in which a rate with the default burst resets an earlier burst. */
+    Map<String, Object> toPatch() {
+        var patch = new LinkedHashMap<>(values.members());
+        for (var name : List.of("rate", "groupRate")) {
+            if (patch.get(name) instanceof Map<?, ?> rate) {
+                var whole = new LinkedHashMap<Object, @Nullable Object>(rate);
+                whole.putIfAbsent("burst", null);
+                patch.put(name, whole);
+            }
+        }
+        return patch;
     }
 
     @Override

@@ -16,6 +16,7 @@ final class Queues {
             SharedReceives receives) {}
 
     private final ClusterClient cluster;
+    private final String consumer;
     final BackgroundTasks background;
     final SendInterceptor interceptor;
     final MessageLimits limits = new MessageLimits();
@@ -25,7 +26,8 @@ final class Queues {
 
     private final Map<TopicEndpoint, WeakReference<SharedSends<Publication>>> topics = new WeakHashMap<>();
 
-    Queues(ClusterClient cluster, BackgroundTasks background, SendInterceptor interceptor) {
+    Queues(ClusterClient cluster, BackgroundTasks background, SendInterceptor interceptor, String consumer) {
+        this.consumer = consumer;
         this.cluster = cluster;
         this.background = background;
         this.interceptor = interceptor;
@@ -34,7 +36,7 @@ final class Queues {
     MessageQueue get(String name) {
         var shared = shared(
                 inUse,
-                new QueueEndpoint(cluster, name, null),
+                new QueueEndpoint(cluster, name, consumer, null),
                 endpoint -> new Shared(
                         endpoint,
                         new SharedSends<>(endpoint, background),

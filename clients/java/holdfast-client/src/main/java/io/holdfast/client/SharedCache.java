@@ -117,6 +117,11 @@ public final class SharedCache {
         send(ANY_KEY, Request.put(Request.path("caches", name), settings.values.members()));
     }
 
+    /** Changes the given settings of the existing cache, and keeps the others. */
+    public void update(CacheSettings changes) {
+        send(ANY_KEY, Request.patch(Request.path("caches", name), changes.values.members()));
+    }
+
     /** Returns the entry for the key, or empty if there is none. */
     public Optional<CacheEntry> get(String key) {
         return Wait.uninterruptibly(() -> reads.read(key, Wait.NONE)).entry();

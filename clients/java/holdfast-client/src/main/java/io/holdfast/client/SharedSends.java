@@ -47,7 +47,7 @@ final class SharedSends<R> implements Coalescer.Operation<Message, R> {
             public boolean tryAdd(Message message) {
                 count++;
                 bytes += message.size();
-                return count <= MessageQueue.BATCH_MAX && bytes <= BatchParts.BYTES_MAX;
+                return count <= MessageQueue.BATCH_MAX && bytes <= endpoint.batchBytesMax();
             }
         };
     }

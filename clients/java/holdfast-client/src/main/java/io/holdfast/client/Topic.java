@@ -36,12 +36,26 @@ public final class Topic {
 
     /** Returns a view that discards messages while there is no subscription, instead of throwing {@code topic-unknown}. */
     public Topic optional() {
-        return new Topic(context, queues, new TopicEndpoint(context.cluster(), name(), true, endpoint.guard()));
+        return new Topic(
+                context,
+                queues,
+                new TopicEndpoint(context.cluster(), name(), true, endpoint.isMandatory(), endpoint.guard()));
+    }
+
+    /** Returns a view that throws {@code subject-unmatched} if no subscription matches, instead of discarding the message. */
+    public Topic mandatory() {
+        return new Topic(
+                context,
+                queues,
+                new TopicEndpoint(context.cluster(), name(), endpoint.isOptional(), true, endpoint.guard()));
     }
 
     /** Returns a view of this topic whose publications fail once the guard's lock is lost. */
     public Topic guardedBy(Guard guard) {
-        return new Topic(context, queues, new TopicEndpoint(context.cluster(), name(), endpoint.isOptional(), guard));
+        return new Topic(
+                context,
+                queues,
+                new TopicEndpoint(context.cluster(), name(), endpoint.isOptional(), endpoint.isMandatory(), guard));
     }
 
     /** Publishes a message. When this method returns, a majority of the nodes has stored it on disk. */
@@ -68,19 +82,21 @@ public final class Topic {
     public List<Publication> publishAll(List<Message> messages) {
         var bulk = new BulkSend<>(endpoint);
         var results = new ArrayList<Publication>();
-        BatchParts.of(messages, MessageQueue.BATCH_MAX, Message::size)
+        BatchParts.of(messages, MessageQueue.BATCH_MAX, endpoint.batchBytesMax(), Message::size)
                 .send(part ->
                         results.addAll(queues.interceptor.publish(this, part, batch -> publishPart(bulk, batch))));
         return Collections.unmodifiableList(results);
     }
 
-    /** Checks a message and its subject, like {@link MessageQueue#validate}. */
+    /**
+     * Checks a message, like {@link MessageQueue#validate}. A priority within a group is refused if any subscription that
+     * does not skip has ordered groups, whatever its patterns.
+     */
     public void validate(Message message) {
-        message.subject().ifPresent(MessageLimits::checkSubject);
         queues.limits.check(message, endpoint);
     }
 
-    /** Halves a request that would make too many copies. Only the server knows how many subscriptions match. */
+    /** Halves a request that an older server rejects for making too many copies. */
     private static List<Publication> publishPart(BulkSend<Publication> bulk, List<Message> part) {
         try {
             return bulk.send(part);

@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -9,10 +10,32 @@ record TopicEndpoint(
         ClusterClient cluster,
         String name,
         boolean isOptional,
+        boolean isMandatory,
         @Nullable Guard guard) implements Destination<Publication> {
 
+    TopicEndpoint {
+        if (isOptional && isMandatory) {
+            throw new IllegalStateException("a publication cannot be both optional and mandatory; omit one of them");
+        }
+    }
+
     private String target(String operation) {
-        return Request.path("topics", name) + operation + "?optional=" + isOptional;
+        return Request.path("topics", name) + operation + "?optional=" + isOptional
+                + (isMandatory ? "&mandatory=true" : "");
+    }
+
+    /** The copies of a larger batch for the maximum number of subscriptions would not fit, so some would skip it. */
+    @Override
+    public int batchBytesMax() {
+        return 80 * 1_024;
+    }
+
+    @Override
+    public List<JsonObject> definitions(Duration limit) {
+        var request = Request.get(Request.path("queues") + "?limit=1000&topic=" + Request.encode(name));
+        return cluster.send(request.within(limit)).json().objects("queues").stream()
+                .filter(queue -> !queue.text("whenFull").equals("skip"))
+                .toList();
     }
 
     @Override

@@ -30,7 +30,7 @@ class BulkSendTest extends FakeNodeFixture {
                 .map(item -> item.text("deduplicationId"))
                 .map(id -> id.equals(rejected)
                         ? Map.of("status", 409, "code", "queue-paused")
-                        : Map.of("status", 201, "id", id));
+                        : Map.of("status", 201, "id", id, "queues", 1));
         return Answer.json(200, Map.of("messages", results.toList()));
     }
 
@@ -46,6 +46,20 @@ class BulkSendTest extends FakeNodeFixture {
                 IntStream.range(0, 5_001).mapToObj(number -> "m" + number).toList(),
                 holdfast.queue("jobs").sendAll(messages(5_001, 1)));
         assertEquals(51, node.distinctKeys("/batch"));
+    }
+
+    @Test
+    void publicationsAreSplitBySizeAndAfterTooManyCopies() {
+        node.on(
+                "/batch",
+                call -> call.json().list("messages").size() > 30
+                        ? Answer.problem(413, "body-too-large")
+                        : acceptAllBut("", call));
+        var results = holdfast.topic("wide").publishAll(messages(100, 2_000));
+        assertEquals(
+                IntStream.range(0, 100).mapToObj(number -> "m" + number).toList(),
+                results.stream().map(Publication::id).toList());
+        assertEquals(40, node.calls("/batch").get(0).json().list("messages").size());
     }
 
     @Test
@@ -88,7 +102,7 @@ class BulkSendTest extends FakeNodeFixture {
     private static final Map<String, ?> FULL = Map.of("status", 429, "code", "queue-full");
 
     private static Map<String, ?> accepted(String id) {
-        return Map.of("status", 201, "id", id);
+        return Map.of("status", 201, "id", id, "queues", 1);
     }
 
     private static Answer results(Object... items) {

@@ -23,7 +23,9 @@ class PublicOperationsTest {
             Json.class,
             LockOptions.class,
             Message.class,
-            QueueSettings.class);
+            QueueQuery.class,
+            QueueSettings.class,
+            ScheduleSettings.class);
 
     /** The methods that send no request. */
     private static final Map<Class<?>, String> LOCAL_METHODS = Map.ofEntries(
@@ -46,7 +48,7 @@ class PublicOperationsTest {
             entry(SharedCache.class, "name"),
             entry(SharedSemaphore.class, "name"),
             entry(TemporaryQueue.class, "name|onGap"),
-            entry(Topic.class, "guardedBy|name|optional"),
+            entry(Topic.class, "guardedBy|mandatory|name|optional"),
             entry(Watch.class, "close"));
 
     @Test

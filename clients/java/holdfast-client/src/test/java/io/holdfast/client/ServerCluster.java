@@ -165,6 +165,10 @@ public final class ServerCluster implements AutoCloseable {
         requests.send(Request.delete(Request.path("sessions", session)));
     }
 
+    public void deleteQueue(String queue) {
+        requests.send(Request.delete(Request.path("queues", queue)));
+    }
+
     public void forceRelease(String lock) {
         requests.send(Request.post(Request.path("locks", lock, "force-release"), Map.of("reason", "test")));
     }

@@ -7,8 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -57,23 +62,83 @@ interface TopicContract extends MessagingPatternsContract {
     }
 
     @Test
-    default void batchWithTooManyCopiesIsSplitInOrder() throws Exception {
+    default void mandatoryPublicationFailsWithoutAMatch() {
         try (var holdfast = servers().client().build()) {
-            var topic = holdfast.topic("wide");
-            var subscriptions =
-                    Stream.generate(topic::subscribeTemporarily).limit(21).toList();
-            var numbers = IntStream.range(0, 100).mapToObj(Integer::toString).toList();
-
-            var results = topic.publishAll(numbers.stream()
-                    .map(number -> Message.of(Content.text(number)).subject(number))
-                    .toList());
-
-            assertEquals(2_100, results.stream().mapToInt(Publication::queues).sum());
+            var topic = holdfast.topic("strict").mandatory();
+            var queue = topic.subscribe("strict", QueueSettings.defaults().match("paid"));
+            var paid = Message.of(Content.text("x")).subject("paid").group("a");
+            var failed =
+                    assertThrows(BatchException.class, () -> topic.publishAll(List.of(paid.subject("open"), paid)));
+            assertEquals(Set.of(0), failed.failures().keySet());
+            queue.update(QueueSettings.defaults().matchNothing());
             assertEquals(
-                    numbers,
-                    subscriptions.get(20).receive(100, WAIT).stream()
-                            .map(ReceivedMessage::subject)
-                            .toList());
+                    "subject-unmatched",
+                    assertThrows(HoldfastException.class, () -> topic.publish(paid))
+                            .code());
+            assertThrows(IllegalStateException.class, topic::optional);
+        }
+    }
+
+    @Test
+    default void validationAgreesWithTheServer() {
+        try (var holdfast = servers().client().build()) {
+            var plain = Message.of(Content.text("x"));
+            var messages = Stream.concat(
+                            Stream.of(plain.group("a").priority(1)),
+                            Stream.of(
+                                            "It has shipped.",
+                                            "a.*",
+                                            "a\nb",
+                                            "a.".repeat(70),
+                                            "a".repeat(256),
+                                            "a".repeat(1_025))
+                                    .map(plain::subject))
+                    .toList();
+            var defaults = QueueSettings.defaults();
+            Map.of(
+                            "ordered",
+                            defaults,
+                            "skipping",
+                            defaults.whenFull(QueueSettings.WhenFull.SKIP),
+                            "unordered",
+                            defaults.groupConcurrency(2))
+                    .forEach((name, settings) -> {
+                        var topic = holdfast.topic("validated-" + name);
+                        var queue = topic.subscribe(topic.name(), settings);
+                        for (var message : messages) {
+                            assertAgrees(message, queue::validate, queue::send);
+                            assertAgrees(message, topic::validate, topic::publish);
+                        }
+                    });
+        }
+    }
+
+    private static void assertAgrees(Message message, Consumer<Message> validate, Consumer<Message> send) {
+        try {
+            send.accept(message);
+        } catch (HoldfastException e) {
+            assertThrows(IllegalArgumentException.class, () -> validate.accept(message), e.getMessage());
+            return;
+        }
+        validate.accept(message);
+    }
+
+    @Test
+    default void scheduleSendsItsMessage() throws Exception {
+        try (var holdfast = servers().client().build()) {
+            MessageQueue reports = holdfast.queue("reports");
+            reports.createIfMissing(QueueSettings.defaults());
+            ScheduleSettings nightly = ScheduleSettings.cron("30 2 * * *").zone(ZoneId.of("Europe/Berlin"));
+            reports.schedule("nightly", nightly, Message.of(Content.json(Map.of("kind", "daily"))));
+            assertNotEquals(
+                    ZoneOffset.UTC, reports.schedules().get(0).next().get(0).getOffset());
+
+            var often = ScheduleSettings.every(Duration.ofSeconds(1)).zone(ZoneOffset.UTC);
+            reports.schedule("nightly", often, Message.of(Content.text("x")));
+            var message = reports.receive(1, WAIT).get(0);
+            assertEquals(message.id(), reports.schedules().get(0).lastMessageId());
+            reports.unschedule(message.attributes().get("schedule"));
+            assertEquals(List.of(), reports.schedules());
         }
     }
 

@@ -1,0 +1,37 @@
+package io.holdfast.client;
+
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+
+/** Reads a list of the HTTP API. */
+final class Pages {
+
+    private static final System.Logger LOG = System.getLogger(Pages.class.getName());
+
+    private Pages() {}
+
+    /** Returns the items of all pages, or only of the first if the query has a limit. */
+    static List<JsonObject> read(ClusterClient cluster, String path, Map<String, ?> query) {
+        var items = new ArrayList<JsonObject>();
+        var parameters = new LinkedHashMap<String, Object>(query);
+        while (true) {
+            var target = new StringJoiner("&", path + "?", "").setEmptyValue(path);
+            parameters.forEach((name, value) -> target.add(name + "=" + Request.encode(String.valueOf(value))));
+            var page = cluster.send(Request.get(target.toString())).json();
+            items.addAll(page.objects(path.substring(path.lastIndexOf('/') + 1)));
+            for (var gap : List.of("missingNodes", "unavailable", "unavailableGroups")) {
+                if (!page.list(gap).isEmpty()) {
+                    LOG.log(Level.WARNING, "the list {0} is incomplete; {1}: {2}", path, gap, page.list(gap));
+                }
+            }
+            if (page.text("cursor").isEmpty() || query.containsKey("limit")) {
+                return items;
+            }
+            parameters.put("cursor", page.text("cursor"));
+        }
+    }
+}
