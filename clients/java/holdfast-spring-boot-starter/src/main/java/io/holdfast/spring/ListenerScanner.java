@@ -2,6 +2,7 @@ package io.holdfast.spring;
 
 import io.holdfast.spring.HoldfastClientProperties.ListenerOverrides;
 import java.lang.reflect.Method;
+import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.expression.ExpressionException;
 import org.springframework.util.Assert;
 import org.springframework.util.function.SingletonSupplier;
@@ -45,7 +47,16 @@ final class ListenerScanner {
                 beans,
                 QueueListener.class,
                 (bean, type, method, listener) -> endpoints.add(endpoint(bean, type, method, listener)));
+        for (var annotation : List.of(QueueSchedule.class, QueueSchedules.class)) {
+            AnnotatedMethods.forEach(beans, annotation, (bean, type, method, schedule) -> requireListener(method));
+        }
         return endpoints;
+    }
+
+    private static void requireListener(Method method) {
+        Assert.state(
+                AnnotatedElementUtils.hasAnnotation(method, QueueListener.class),
+                () -> "@QueueSchedule requires @QueueListener on " + method);
     }
 
     private ListenerEndpoint endpoint(String bean, Class<?> type, Method method, QueueListener listener) {
@@ -55,7 +66,7 @@ final class ListenerScanner {
         }
         try {
             return endpoint(beans.getBean(bean), genericType(bean, type), method, listener);
-        } catch (IllegalArgumentException | ExpressionException | BeanExpressionException e) {
+        } catch (IllegalArgumentException | DateTimeException | ExpressionException | BeanExpressionException e) {
             throw new IllegalStateException("invalid queue listener " + method + ": " + e.getMessage(), e);
         }
     }
@@ -85,6 +96,10 @@ final class ListenerScanner {
             RollbackCheck.inspect(method, type.toClass(), beans);
         }
         var invoker = new ListenerMethod(bean, type, method, isBatch, beans, queues, mapper.get());
+        for (var schedule : ScheduleDeclaration.of(method, beans)) {
+            Assert.isTrue(!isTemporary, "a schedule requires a named queue");
+            queues.declareSchedule(queue, schedule);
+        }
         if (isTemporary) {
             Runnable onGap = () -> events.publishEvent(new SubscriptionGapEvent(id, topic));
             Function<StartupDeadline, ListenerSource> sources =

@@ -33,6 +33,7 @@ interface ListenerSource {
         public List<ReceivedMessage> acknowledgeAndReceive(List<ReceivedMessage> done, int max, Duration wait)
                 throws InterruptedException {
             queues.createIfDeclared(name());
+            queues.defineSchedules(name());
             try {
                 return queue.acknowledgeAndReceive(done, max, wait);
             } catch (HoldfastException e) {

@@ -17,6 +17,7 @@ import java.lang.annotation.Target;
  * <p>The message is acknowledged after the method has returned and its transaction, if any, has committed. If the method
  * throws an exception, the message is redelivered.
  *
+ * @see QueueSchedule
  * @see QueueHeaders
  * @see RetryLaterException
  * @see UnprocessableMessageException

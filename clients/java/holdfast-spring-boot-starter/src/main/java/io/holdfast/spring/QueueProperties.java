@@ -30,6 +30,7 @@ record QueueProperties(
         List<String> match,
         QueueSettings.WhenFull whenFull,
         Integer groupConcurrency,
+        Long groupMessagesMax,
         RateProperties rate,
         RateProperties groupRate) {
 
@@ -68,6 +69,7 @@ record QueueProperties(
         settings = match == null ? settings : settings.match(match.toArray(String[]::new));
         settings = whenFull == null ? settings : settings.whenFull(whenFull);
         settings = groupConcurrency == null ? settings : settings.groupConcurrency(groupConcurrency);
+        settings = groupMessagesMax == null ? settings : settings.groupMessagesMax(groupMessagesMax);
         settings = rate == null ? settings : settings.rate(rate.toRate());
         settings = groupRate == null ? settings : settings.groupRate(groupRate.toRate());
         return new QueueDeclaration(name, settings);

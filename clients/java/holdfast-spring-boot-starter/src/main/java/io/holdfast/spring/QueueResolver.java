@@ -33,6 +33,12 @@ final class QueueResolver {
     /** The declared queues that are known to exist. */
     private final Set<String> existing = ConcurrentHashMap.newKeySet();
 
+    /** The declared schedules, by queue and name. */
+    private final Map<String, Map<String, ScheduleDeclaration>> schedules = new ConcurrentHashMap<>();
+
+    /** The queues whose declared schedules are known to exist. */
+    private final Set<String> scheduled = ConcurrentHashMap.newKeySet();
+
     QueueResolver(
             Supplier<Holdfast> client, HoldfastClientProperties properties, ObjectProvider<QueueDeclaration> beans) {
         this.client = SingletonSupplier.of(client);
@@ -66,6 +72,15 @@ final class QueueResolver {
         existing.remove(prefix + queue);
     }
 
+    void declareSchedule(String queue, ScheduleDeclaration schedule) {
+        var previous = schedules
+                .computeIfAbsent(prefix + queue, name -> new ConcurrentHashMap<>())
+                .put(schedule.name(), schedule);
+        Assert.isTrue(
+                previous == null || previous.equals(schedule),
+                "the schedule " + schedule.name() + " is declared twice with different settings; rename one of them");
+    }
+
     /** Returns the topic for a name without prefix. Sends no request. */
     Topic topic(String name) {
         Assert.hasText(name, "the topic name must not be empty");
@@ -94,13 +109,21 @@ final class QueueResolver {
         return client.get().requestLimit();
     }
 
-    /** Creates all declared queues, unless the cluster is unavailable. */
+    /** Creates all declared queues and schedules, unless the cluster is unavailable. */
     void createDeclared(StartupDeadline deadline) {
         for (var name : declared.get().keySet()) {
             try {
                 deadline.attempt(() -> createIfDeclared(name));
             } catch (HoldfastException e) {
                 throw new IllegalStateException("cannot create the declared queue " + name + ": " + e.getMessage(), e);
+            }
+        }
+        for (var name : schedules.keySet()) {
+            try {
+                deadline.attempt(() -> defineSchedules(name));
+            } catch (HoldfastException e) {
+                throw new IllegalStateException(
+                        "cannot define a schedule of the queue " + name + ": " + e.getMessage(), e);
             }
         }
     }
@@ -139,6 +162,9 @@ final class QueueResolver {
     boolean recreateIfDeleted(List<String> queues, HoldfastException failure) {
         boolean isMissing =
                 failure.code().equals("queue-unknown") || failure.code().equals("topic-unknown");
+        if (isMissing) {
+            queues.forEach(scheduled::remove);
+        }
         if (!isMissing || queues.stream().noneMatch(declared.get()::containsKey)) {
             return false;
         }
@@ -153,14 +179,27 @@ final class QueueResolver {
 
     /** Creates the queue if it is declared and not known to exist. Creation is idempotent, so threads may race. */
     void createIfDeclared(String queue) {
-        var settings = declared.get().get(queue);
-        if (settings != null && !existing.contains(queue)) {
-            settings.topic()
-                    .map(this::topic)
-                    .ifPresentOrElse(
-                            topic -> topic.subscribe(queue, settings.topic(topic.name())),
-                            () -> client.get().queue(queue).createIfMissing(settings));
-            existing.add(queue);
+        if (declared.get().containsKey(queue) && !existing.contains(queue)) {
+            create(queue);
+        }
+    }
+
+    private void create(String queue) {
+        var settings = declared.get().getOrDefault(queue, QueueSettings.defaults());
+        settings.topic()
+                .map(this::topic)
+                .ifPresentOrElse(
+                        topic -> topic.subscribe(queue, settings.topic(topic.name())),
+                        () -> client.get().queue(queue).createIfMissing(settings));
+        existing.add(queue);
+    }
+
+    /** Defines the declared schedules of a queue, unless they are known to exist. */
+    void defineSchedules(String queue) {
+        var byName = schedules.get(queue);
+        if (byName != null && !scheduled.contains(queue)) {
+            byName.values().forEach(schedule -> schedule.define(client.get().queue(queue), () -> create(queue)));
+            scheduled.add(queue);
         }
     }
 }

@@ -134,6 +134,48 @@ class DeclarationsTest {
         }
     }
 
+    @Refused("requires @QueueListener")
+    static class ScheduleWithoutListener {
+        @QueueSchedule(name = "s", cron = "@daily")
+        void on() {}
+    }
+
+    @Refused("requires a named queue")
+    static class TemporarySchedule {
+        @QueueListener(topic = "t")
+        @QueueSchedule(name = "s", cron = "@daily")
+        void on() {}
+    }
+
+    @Refused("either cron or every")
+    static class AmbiguousSchedule {
+        @QueueListener("q")
+        @QueueSchedule(name = "s", cron = "@daily", every = "1s")
+        void on() {}
+    }
+
+    @Refused("declared twice")
+    static class ConflictingSchedules {
+        @QueueListener("q")
+        @QueueSchedule(name = "s", cron = "@daily")
+        @QueueSchedule(name = "s", every = "1s")
+        void on() {}
+    }
+
+    @Refused("Europe/Bonn")
+    static class UnknownZone {
+        @QueueListener("q")
+        @QueueSchedule(name = "s", cron = "@daily", zone = "Europe/Bonn")
+        void on() {}
+    }
+
+    @Refused("must be JSON")
+    static class ScheduledText {
+        @QueueListener("q")
+        @QueueSchedule(name = "s", cron = "@daily", body = "daily")
+        void on() {}
+    }
+
     @Refused("quote text")
     static class UnquotedName {
         @WithLock("accounts/#p0")

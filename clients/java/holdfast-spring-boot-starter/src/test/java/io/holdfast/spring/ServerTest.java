@@ -104,6 +104,16 @@ class ServerTest {
         }
     }
 
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class Schedules extends ScheduleContract {
+
+        @Override
+        TestNode node() {
+            return node;
+        }
+    }
+
     /** The tests that ShedLock publishes for its providers. */
     @Nested
     @Order(Integer.MAX_VALUE)

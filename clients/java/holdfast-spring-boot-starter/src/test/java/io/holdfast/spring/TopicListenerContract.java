@@ -61,7 +61,7 @@ abstract class TopicListenerContract extends SharedContextContract {
                 queue-prefix=shop. queues[0].name=billing queues[0].failures-max=2 queues[1].name=doubling
                 queues[2].name=limited queues[2].topic=other queues[2].match=a,b.# queues[2].when-full=skip
                 queues[2].group-concurrency=3 queues[2].rate.count=50 queues[2].group-rate.count=6
-                queues[2].group-rate.per=1m queues[2].group-rate.burst=2""";
+                queues[2].group-rate.per=1m queues[2].group-rate.burst=2 queues[2].group-messages-max=9""";
         return application
                 .withBean(Shop.class, () -> shop)
                 .withPropertyValues(Stream.of(properties.split("\\s"))
@@ -72,7 +72,7 @@ abstract class TopicListenerContract extends SharedContextContract {
     @Test
     void propertiesDeclareSubscriptionsAndLimits() {
         var expected = JsonMapper.shared().readTree("""
-                {"topic": "shop.other", "match": ["a", "b.#"], "whenFull": "skip", "groupConcurrency": 3,
+                {"topic": "shop.other", "match": ["a", "b.#"], "whenFull": "skip", "groupConcurrency": 3, "groupMessagesMax": 9,
                  "rate": {"count": 50, "perMillis": 1000, "burst": 5}, "groupRate": {"count": 6, "perMillis": 60000, "burst": 2}}""");
 
         assertThat(queues("/shop.limited").properties()).containsAll(expected.properties());

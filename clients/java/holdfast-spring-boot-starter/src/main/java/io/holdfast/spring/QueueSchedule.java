@@ -1,0 +1,46 @@
+package io.holdfast.spring;
+
+import io.holdfast.client.ScheduleSettings.Overlap;
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Repeatable;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Declares a schedule for the queue of a {@link QueueListener} method. The cluster sends one message per occurrence, and
+ * one instance of the application processes it.
+ *
+ * <p>The schedule is created or replaced at startup, and a missing queue is created. A paused schedule stays paused.
+ * Removing or renaming the declaration does not delete the schedule. All strings may contain placeholders.
+ *
+ * @see io.holdfast.client.MessageQueue#schedule
+ */
+@Documented
+@Target(ElementType.METHOD)
+@Retention(RetentionPolicy.RUNTIME)
+@Repeatable(QueueSchedules.class)
+public @interface QueueSchedule {
+
+    /** The name of the schedule within its queue. Its messages have it in the header {@code schedule}. */
+    String name();
+
+    /** A cron expression with five fields or Spring's six. With {@code -}, this declaration is skipped. */
+    String cron() default "";
+
+    /** An interval of whole seconds, such as {@code 30s}, instead of {@link #cron}. */
+    String every() default "";
+
+    /** The time zone of {@link #cron}. It does not default to that of the JVM, which may differ between instances. */
+    String zone() default "UTC";
+
+    /** Whether a message is sent while the previous one is unfinished. */
+    Overlap overlap() default Overlap.SKIP;
+
+    /** How late the latest missed occurrence may still be sent. */
+    String catchUp() default "1h";
+
+    /** The body of the messages, as JSON. */
+    String body() default "{}";
+}

@@ -1,0 +1,67 @@
+package io.holdfast.spring;
+
+import io.holdfast.client.Content;
+import io.holdfast.client.HoldfastException;
+import io.holdfast.client.Json;
+import io.holdfast.client.Message;
+import io.holdfast.client.MessageQueue;
+import io.holdfast.client.ScheduleSettings;
+import java.lang.reflect.Method;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.util.Assert;
+
+/** A {@link QueueSchedule} whose placeholders are resolved. */
+record ScheduleDeclaration(String name, ScheduleSettings settings, String body) {
+
+    /** Returns the enabled schedules of a method. */
+    static List<ScheduleDeclaration> of(Method method, ConfigurableBeanFactory beans) {
+        UnaryOperator<String> resolver = text -> text.isEmpty() ? text : Placeholders.evaluate(text, beans);
+        return AnnotatedElementUtils.findMergedRepeatableAnnotations(method, QueueSchedule.class).stream()
+                .filter(schedule -> !resolver.apply(schedule.cron()).equals(Scheduled.CRON_DISABLED))
+                .map(schedule -> new ScheduleDeclaration(
+                        Placeholders.evaluate(schedule.name(), beans),
+                        settings(schedule, resolver),
+                        requireJson(resolver.apply(schedule.body()))))
+                .toList();
+    }
+
+    private static ScheduleSettings settings(QueueSchedule schedule, UnaryOperator<String> resolver) {
+        Assert.isTrue(
+                schedule.cron().isEmpty() != schedule.every().isEmpty(), "a schedule must have either cron or every");
+        var times = schedule.cron().isEmpty()
+                ? ScheduleSettings.every(DurationStyle.detectAndParse(resolver.apply(schedule.every())))
+                : ScheduleSettings.cron(resolver.apply(schedule.cron()));
+        return times.zone(ZoneId.of(resolver.apply(schedule.zone())))
+                .overlap(schedule.overlap())
+                .catchUp(DurationStyle.detectAndParse(resolver.apply(schedule.catchUp())));
+    }
+
+    private static String requireJson(String body) {
+        try {
+            Json.read(body);
+            return body;
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("the body of a schedule must be JSON: " + e.getMessage(), e);
+        }
+    }
+
+    /** Defines the schedule. The queue is created only if it is missing, because that needs a higher role. */
+    void define(MessageQueue queue, Runnable createQueue) {
+        var message = Message.of(Content.jsonText(body));
+        try {
+            queue.schedule(name, settings, message);
+        } catch (HoldfastException e) {
+            if (!e.code().equals("queue-unknown")) {
+                throw e;
+            }
+            createQueue.run();
+            queue.schedule(name, settings, message);
+        }
+    }
+}
