@@ -47,7 +47,7 @@ def test_released_api_is_intact() -> None:
         ("_client.py", "shared", "read", "Holdfast.lock(shared) accepts bool"),
         ("_client.py", "bool = False", "bool = True", "Holdfast.lock(shared) defaults to False"),
         ("_client.py", "*,", "*, owner: str,", "Holdfast.lock requires (name)"),
-        ("_client.py", "def queue", "async def queue", "AsyncHoldfast.queue returns AsyncQueue"),
+        ("_client.py", "def queue(", "async def queue(", "AsyncHoldfast.queue returns AsyncQueue"),
         ("_client.py", "self, timeout", "self, *, timeout", "close(timeout) is positional or keyword argument 1"),
         ("_errors.py", "self.code", "self.reason", "BusyError.code is an attribute"),
         ("_errors.py", "BusyError(HoldfastError)", "BusyError(Exception)", "BusyError extends HoldfastError"),

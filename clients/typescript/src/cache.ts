@@ -4,7 +4,7 @@ import { Handle } from "./context.js";
 import { FillLease } from "./fill-lease.js";
 import { fence, type Guarded } from "./grants.js";
 import type { Reply, Request } from "./transport.js";
-import { type Duration, known, members, requireOptions, segment, textOf } from "./values.js";
+import { type Duration, known, members, type Patch, requireOptions, segment, textOf } from "./values.js";
 import { type Abortable, ignore, pause, RETRY_MILLIS } from "./waiting.js";
 
 const MISSES = ["entry-unknown", "entry-absent"];
@@ -73,6 +73,11 @@ export class Cache<T = unknown> extends Handle {
   /** Creates the cache or replaces all its settings. */
   define(settings: CacheSettings): Promise<void> {
     return this.context.define(this.path, settings);
+  }
+
+  /** Changes the given settings, and keeps the others. `null` restores a default. */
+  update(changes: Patch<CacheSettings>): Promise<void> {
+    return this.context.update(this.path, changes);
   }
 
   async get(key: string, options: Abortable = {}): Promise<Entry<T> | undefined> {

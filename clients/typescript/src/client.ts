@@ -7,8 +7,10 @@ import { Context } from "./context.js";
 import { Election, Group, Semaphore } from "./coordination.js";
 import { Hold, holding } from "./grants.js";
 import { Queue } from "./queue.js";
+import { type QueueSummary, queueSummary, type TopicSummary, topicSummary } from "./summaries.js";
 import { Topic } from "./topic.js";
 import { type Duration, known, timeLimit } from "./values.js";
+import type { Abortable } from "./waiting.js";
 
 export interface LockOptions extends WaitOptions {
   /** Excludes only exclusive holders. */
@@ -17,6 +19,19 @@ export interface LockOptions extends WaitOptions {
   lease?: Duration;
   /** For this time, the lock stays unavailable to others even if it is released. */
   minHold?: Duration;
+}
+
+export interface TopicQuery extends Abortable {
+  prefix?: string;
+}
+
+export interface QueueQuery extends TopicQuery {
+  topic?: string;
+  /** Words that must occur in the name or the topic. */
+  search?: string;
+  /** A key such as `ready` or `dead`. A leading minus reverses the order. */
+  sort?: string;
+  limit?: number;
 }
 
 /** A client of a cluster. It connects on first use; its session and workers keep the process alive until `close`. */
@@ -62,6 +77,17 @@ export class Holdfast implements AsyncDisposable {
 
   cache<T = unknown>(name: string): Cache<T> {
     return new Cache(this.#context, "caches", name);
+  }
+
+  /** Lists queues. The server searches and sorts them. */
+  async queues(query: QueueQuery = {}): Promise<QueueSummary[]> {
+    const options = { ...known(query, "prefix", "topic", "search", "sort", "limit", "signal"), stats: true };
+    return this.#context.list("queues", options, queueSummary);
+  }
+
+  /** Lists the topics that have subscriptions. */
+  async topics(query: TopicQuery = {}): Promise<TopicSummary[]> {
+    return this.#context.list("topics", known(query, "prefix", "signal"), topicSummary);
   }
 
   /**

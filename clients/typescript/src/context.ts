@@ -67,11 +67,44 @@ export class Context {
 
   async create(path: string, settings: object): Promise<boolean> {
     const condition = { headers: { "If-None-Match": "*" }, accept: ["version-differs"] };
-    return !(await this.transport.send({ method: "PUT", path, body: members(settings), ...condition })).code;
+    return this.#declare({ method: "PUT", path, body: members(settings), ...condition });
   }
 
   async define(path: string, settings: object): Promise<void> {
-    await this.transport.send({ method: "PUT", path, body: members(settings) });
+    await this.#declare({ method: "PUT", path, body: members(settings) });
+  }
+
+  async update(path: string, changes: object): Promise<void> {
+    await this.#declare({ method: "PATCH", path, body: members(changes, true) });
+  }
+
+  async #declare(request: Request): Promise<boolean> {
+    const { code, warnings } = await this.transport.json<{ code?: string; warnings?: string[] }>(request);
+    this.logWarnings(request.path, warnings);
+    return !code;
+  }
+
+  /** Logs the server's warnings about a definition, such as a pattern that cannot match. */
+  logWarnings(path: string, warnings: string[] = []): void {
+    for (const warning of warnings) this.config.warn(`${path}: ${warning}`);
+  }
+
+  /** Returns the items of all pages, or only of the first if there is a `limit`. */
+  async list<R, T>(path: string, { signal, ...options }: Abortable, parse: (row: R) => T): Promise<T[]> {
+    const items: T[] = [];
+    for (let query = members(options); ; ) {
+      const page = await this.transport.json<Record<string, unknown>>({ method: "GET", path, query }, signal);
+      items.push(...(page[path.slice(path.lastIndexOf("/") + 1)] as R[]).map(parse));
+      for (const gap of ["missingNodes", "unavailable", "unavailableGroups"]) {
+        if (String(page[gap] ?? "")) this.config.warn(`the list ${path} is incomplete; ${gap}: ${page[gap]}`);
+      }
+      if (!page.cursor || "limit" in query) return items;
+      query = { ...query, cursor: page.cursor };
+    }
+  }
+
+  get consumerName(): string {
+    return `${process.pid}@${hostname()}:${this.config.session.name}`.replace(/[^ -~]/g, "_").slice(0, 128);
   }
 
   /** @param parse returns the position to wait after, and the state */

@@ -28,12 +28,16 @@ export abstract class Destination extends Handle {
   readonly #route: Route = {};
 
   /** Sends one message. If its options do not fit in a URL, it is sent as a batch of one. */
-  protected async post<R>(value: unknown, options: SendOptions & { optional?: boolean }): Promise<R> {
-    const { guard, signal, optional, ...rest } = requireOptions(options);
+  protected async post<R>(
+    value: unknown,
+    options: SendOptions & { optional?: boolean; mandatory?: boolean },
+  ): Promise<R> {
+    const { guard, signal, optional, mandatory, ...rest } = requireOptions(options);
+    const routing = members({ optional, mandatory: mandatory || undefined }); // older nodes reject the parameter
     const body = this.context.config.codec.encode(value);
     const headers = sendHeaders(guard);
     const fields = messageFields(rest);
-    const { attributes = {}, ...query }: MessageFields = { ...fields, ...members({ optional }) };
+    const { attributes = {}, ...query }: MessageFields = { ...fields, ...routing };
     for (const [name, text] of Object.entries(attributes)) query[`attribute.${name}`] = text;
     const request: Request = {
       method: "POST",
@@ -46,11 +50,7 @@ export abstract class Destination extends Handle {
     // Only a single send unpacks a structured CloudEvent.
     if (targetOf(request).length <= TARGET_LENGTH_MAX || /^application\/cloudevents/i.test(body.contentType))
       return this.context.transport.json(request, signal);
-    const [result] = await this.postBatch<R>(
-      [batchItem(body, fields)],
-      { headers, query: members({ optional }) },
-      signal,
-    );
+    const [result] = await this.postBatch<R>([batchItem(body, fields)], { headers, query: routing }, signal);
     if (result instanceof HoldfastError) throw result;
     return result as R;
   }

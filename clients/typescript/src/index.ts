@@ -3,7 +3,7 @@
 
 export type { WaitOptions } from "./acquisition.js";
 export type { Cache, CacheSettings, DeleteOptions, Entry, EntryOptions, SetOptions } from "./cache.js";
-export { Holdfast, type LockOptions } from "./client.js";
+export { Holdfast, type LockOptions, type QueueQuery, type TopicQuery } from "./client.js";
 export type { ClientOptions } from "./config.js";
 export { Content, type Serializer } from "./content.js";
 export type {
@@ -33,7 +33,18 @@ export {
   UnprocessableError,
 } from "./errors.js";
 export type { Grant, Hold, Leadership } from "./grants.js";
-export type { Outgoing, PurgeOptions, Queue, QueueSettings, QueueStats, Rate, RedriveOptions } from "./queue.js";
+export type {
+  Outgoing,
+  PauseOptions,
+  PurgeOptions,
+  Queue,
+  QueueSettings,
+  QueueStats,
+  Rate,
+  RedriveOptions,
+  ScheduleOptions,
+} from "./queue.js";
+export type { QueueConsumer, QueueSummary, ScheduleStatus, TopicSummary } from "./summaries.js";
 export type { PublishOptions, SubscribeOptions, Topic } from "./topic.js";
-export type { Duration } from "./values.js";
+export type { Duration, Patch } from "./values.js";
 export type { Worker, WorkerOptions } from "./worker.js";

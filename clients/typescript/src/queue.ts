@@ -10,8 +10,9 @@ import {
 } from "./destination.js";
 import { BatchError, HoldfastError } from "./errors.js";
 import type { Guarded } from "./grants.js";
+import { type QueueConsumer, queueConsumer, type ScheduleStatus, scheduleStatus } from "./summaries.js";
 import type { Request } from "./transport.js";
-import { type Duration, known, members, requireOptions, segment } from "./values.js";
+import { type Duration, known, members, type Patch, requireOptions, segment, textOf } from "./values.js";
 import { type Abortable, pause, RETRY_MILLIS } from "./waiting.js";
 import { BATCH_MAX, Worker, type WorkerOptions } from "./worker.js";
 
@@ -42,11 +43,31 @@ export interface QueueSettings {
   bytesMax?: number;
   inFlightMax?: number;
   groupConcurrency?: number;
+  groupMessagesMax?: number;
   rate?: Rate;
   groupRate?: Rate;
   topic?: string;
   match?: readonly string[];
   whenFull?: "reject" | "skip";
+}
+
+/** The times of a schedule, which has either `cron` or `every`, and the options of its message. */
+export interface ScheduleOptions extends Omit<MessageOptions, "deduplicationId">, Abortable {
+  cron?: string;
+  every?: Duration;
+  /** An IANA name. The default is UTC. */
+  zone?: string;
+  overlap?: "skip" | "allow";
+  catchUp?: Duration;
+  /** By default, a new schedule runs, and an existing one keeps its state. */
+  paused?: boolean;
+}
+
+/** A direction that is false is resumed; both are true by default. */
+export interface PauseOptions extends Abortable {
+  send?: boolean;
+  receive?: boolean;
+  duration?: Duration;
 }
 
 /** A message of a batch. */
@@ -64,6 +85,8 @@ export interface QueueStats {
   readonly runnable: number | undefined;
   /** The age of the oldest ready message in milliseconds. */
   readonly oldestReady: number;
+  /** The longest wait in milliseconds of a message whose group is held back. Older nodes do not report it. */
+  readonly oldestBlocked?: number | undefined;
   /** The shards that are missing from these numbers. */
   readonly unavailableShards: readonly number[];
 }
@@ -79,10 +102,13 @@ export interface RedriveOptions extends Abortable {
   /** A prefix of the dead letter's reason or last failure. */
   reason?: string;
   perSecond?: number;
+  /** 1 to 100 dead letters, instead of the other options. */
+  ids?: readonly string[];
 }
 
 type StatsResponse = Omit<QueueStats, "oldestReady" | "unavailableShards"> & {
   oldestReadyMillis?: number;
+  oldestBlockedMillis?: number;
   unavailable?: number[];
 };
 
@@ -95,6 +121,11 @@ export class Queue<T = unknown> extends Destination {
   /** Creates the queue or replaces all its settings. */
   define(settings: QueueSettings): Promise<void> {
     return this.context.define(this.path, settings);
+  }
+
+  /** Changes the given settings, and keeps the others. `null` restores a default. */
+  update(changes: Patch<QueueSettings>): Promise<void> {
+    return this.context.update(this.path, changes);
   }
 
   /** Sends bytes, a string, a `Content` or anything else as JSON, and returns the message's id. */
@@ -140,9 +171,9 @@ export class Queue<T = unknown> extends Destination {
       { method: "GET", path: `${this.path}/stats` },
       signal,
     );
-    const { ready, inFlight, delayed, dead, bytes, runnable } = stats;
+    const { ready, inFlight, delayed, dead, bytes, runnable, oldestBlockedMillis: oldestBlocked } = stats;
     const { oldestReadyMillis: oldestReady = 0, unavailable: unavailableShards = [] } = stats;
-    return { ready, inFlight, delayed, dead, bytes, runnable, oldestReady, unavailableShards };
+    return { ready, inFlight, delayed, dead, bytes, runnable, oldestReady, oldestBlocked, unavailableShards };
   }
 
   /** Deletes a message, and returns whether it existed. Fails with `message-in-flight` while it is being handled. */
@@ -151,14 +182,23 @@ export class Queue<T = unknown> extends Destination {
   }
 
   /** Deletes messages, and returns their number. */
-  async purge(options: PurgeOptions = {}): Promise<number> {
+  purge(options: PurgeOptions = {}): Promise<number> {
+    return this.#purge(options);
+  }
+
+  /** Like `purge`, for the messages of one group. */
+  async purgeGroup(group: string, options: PurgeOptions = {}): Promise<number> {
+    return this.#purge(options, textOf("group", group));
+  }
+
+  async #purge(options: PurgeOptions, group?: string): Promise<number> {
     const { signal, ...filter } = known(options, "states", "olderThan", "signal");
     let total = 0;
     for (let upTo: string[] | undefined; ; ) {
       const request: Request = {
         method: "POST",
         path: `${this.path}/purge`,
-        body: members({ ...filter, upTo }),
+        body: members({ ...filter, group, upTo }),
         wait: PURGE_MILLIS,
       };
       const step = await this.context.transport.json<{ purged: number; more: boolean; upTo?: string[] }>(
@@ -173,16 +213,78 @@ export class Queue<T = unknown> extends Destination {
 
   /** Makes dead letters ready again, and returns their number. If the call is abandoned, the redrive continues. */
   async redrive(options: RedriveOptions = {}): Promise<number> {
-    const { signal, ...filter } = known(options, "group", "reason", "perSecond", "signal");
+    const { signal, ...filter } = known(options, "group", "reason", "perSecond", "ids", "signal");
     const { transport } = this.context;
     const path = `${this.path}/redrive`;
-    const { task } = await transport.json<{ task: string }>({ method: "POST", path, body: members(filter) }, signal);
+    const started = await this.#change<{ task?: string; redriven: number }>("POST", path, { signal }, members(filter));
+    if (!started.task) return started.redriven;
     for (;;) {
-      const request: Request = { method: "GET", path, query: { task } };
+      const request: Request = { method: "GET", path, query: { task: started.task } };
       const { state, redriven } = await transport.json<{ state: string; redriven: number }>(request, signal);
       if (state !== "RUNNING") return redriven;
       await pause(RETRY_MILLIS, signal);
     }
+  }
+
+  /** Ends the delay or backoff of a message. */
+  async deliverNow(id: string, options: Abortable = {}): Promise<void> {
+    await this.#change("PATCH", `${this.path}/messages/${segment(id)}`, options, { delay: "0s" });
+  }
+
+  /** Pauses sending to one message group and receiving from it. */
+  async pauseGroup(group: string, options: PauseOptions = {}): Promise<void> {
+    const { send = true, receive = true, duration, ...rest } = requireOptions(options);
+    const body = members({ group: textOf("group", group), send, receive, for: duration });
+    await this.#change("POST", `${this.path}/pause`, rest, body);
+  }
+
+  async resumeGroup(group: string, options: Abortable = {}): Promise<void> {
+    await this.pauseGroup(group, { ...known(options, "signal"), send: false, receive: false });
+  }
+
+  /** Returns the consumers on all nodes. If a node or shard is missing from the result, logs a warning. */
+  async consumers(options: Abortable = {}): Promise<QueueConsumer[]> {
+    return this.context.list(`${this.path}/consumers`, known(options, "signal"), queueConsumer);
+  }
+
+  /** Creates or replaces a schedule, which sends the body once per occurrence. A repetition changes nothing. */
+  async schedule(name: string, body: T | Content, options: ScheduleOptions): Promise<ScheduleStatus> {
+    requireOptions(options, 'options after the body, such as { cron: "@daily" }');
+    const { cron, every, zone, overlap, catchUp, paused, signal, ...rest } = options;
+    const message = batchItem(this.context.config.codec.encode(body), messageFields(rest));
+    const settings = members({ cron, every, zone, overlap, catchUp, paused, message });
+    return scheduleStatus(await this.#change("PUT", this.#schedulePath(name), { signal }, settings));
+  }
+
+  async schedules(options: Abortable = {}): Promise<ScheduleStatus[]> {
+    return this.context.list(`${this.path}/schedules`, known(options, "signal"), scheduleStatus);
+  }
+
+  async pauseSchedule(name: string, options: Abortable = {}): Promise<void> {
+    await this.#change("POST", `${this.#schedulePath(name)}/pause`, options);
+  }
+
+  /** Resumes a schedule. The occurrences during its pause are not sent. */
+  async resumeSchedule(name: string, options: Abortable = {}): Promise<void> {
+    await this.#change("POST", `${this.#schedulePath(name)}/resume`, options);
+  }
+
+  /** Sends the message of a schedule now, and returns its id. Can fail with `schedule-overlap`. */
+  async runSchedule(name: string, options: Abortable = {}): Promise<string> {
+    return (await this.#change<{ id: string }>("POST", `${this.#schedulePath(name)}/run`, options)).id;
+  }
+
+  /** Deletes a schedule, and returns whether it existed. The messages that it has sent remain. */
+  async unschedule(name: string, options: Abortable = {}): Promise<boolean> {
+    return this.#delete(this.#schedulePath(name), "schedule-unknown", options);
+  }
+
+  #schedulePath(name: string): string {
+    return `${this.path}/schedules/${segment(name)}`;
+  }
+
+  #change<R>(method: Request["method"], path: string, options: Abortable, body?: object): Promise<R> {
+    return this.context.transport.json({ method, path, body }, known(options, "signal").signal);
   }
 
   /** Deletes the queue with all its messages, and returns whether it existed. */

@@ -14,6 +14,8 @@ export interface PublishOptions extends SendOptions {
   subject?: string;
   /** Succeeds even if the topic has no subscription. */
   optional?: boolean;
+  /** Fails with `subject-unmatched` if no subscription matches. */
+  mandatory?: boolean;
 }
 
 export interface SubscribeOptions extends WorkerOptions {
@@ -65,7 +67,12 @@ class TemporaryQueue implements Source {
 
   async #create(session: Session, callbacks: Callbacks): Promise<void> {
     const body = { topic: this.topic, match: this.match, session: session.id };
-    const queue = await session.send<{ pendingShards?: number[] }>({ method: "PUT", path: this.path, body });
+    const queue = await session.send<{ pendingShards?: number[]; warnings?: string[] }>({
+      method: "PUT",
+      path: this.path,
+      body,
+    });
+    this.context.logWarnings(this.path, queue.warnings);
     if (queue.pendingShards?.length)
       throw new UnavailableError(`the data group of the topic ${this.topic} is unavailable`);
     this.#exists = true;

@@ -1,9 +1,14 @@
 /** Milliseconds, or a number with a unit, such as `"5s"`. */
 export type Duration = number | `${number}${"ms" | "s" | "m" | "h" | "d"}`;
 
+/** Changes to settings, in which `null` restores a default. */
+export type Patch<T> = T extends readonly unknown[] | string | number | boolean
+  ? T
+  : { [K in keyof T]?: Patch<T[K]> | null };
+
 const UNITS: Record<string, number> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 const DURATIONS =
-  /^(backoff(max)?|claim|deduplication|(lock)?delay|keepdead|lease|minhold|olderthan|per|stale.+|(negative)?ttl|visibility|wait)$/i;
+  /^(backoff(max)?|catchup|claim|deduplication|(lock)?delay|every|for|keepdead|lease|minhold|olderthan|per|stale.+|(negative)?ttl|visibility|wait)$/i;
 
 export function millis(name: string, duration: Duration): number {
   const [, count, unit = ""] = /^([\d.]+)([a-z]+)$/.exec(String(duration)) ?? [];
@@ -27,13 +32,14 @@ export function segment(name: string): string {
 }
 
 /** Returns options as the API formats them. The server rejects unknown ones. */
-export function members(options: object): Record<string, unknown> {
+export function members(options: object, keepNull = false): Record<string, unknown> {
   const result: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(requireOptions(options))) {
-    if (value === undefined || value === null) continue;
-    if (DURATIONS.test(name)) result[name] = `${Math.ceil(millis(name, value))}ms`;
+    if (value === undefined || (value === null && !keepNull)) continue;
+    if (value === null) result[name] = null;
+    else if (DURATIONS.test(name)) result[name] = `${Math.ceil(millis(name, value))}ms`;
     else if (Number.isNaN(value)) throw new TypeError(`${name} must not be NaN`);
-    else result[name] = /^(group)?rate$/i.test(name) ? members(value) : value;
+    else result[name] = /^(group)?rate$/i.test(name) ? members(value, keepNull) : value;
   }
   return result;
 }

@@ -113,7 +113,9 @@ export class Worker extends Activity {
 
   /** Acknowledges and empties `done`, and returns the received messages. */
   async #send(done: Delivery[], max: number, wait: number): Promise<MessageRow[]> {
-    const receive = max ? { max, wait: `${wait}ms`, onePerGroup: true } : undefined;
+    const receive = max
+      ? { max, wait: `${wait}ms`, onePerGroup: true, consumer: this.context.consumerName }
+      : undefined;
     const acks = done.map((delivery) => delivery.row.receipt);
     if (!acks.length) this.#plainReceiveDue = now() + 1000;
     const { outcomes, messages } = await this.context.transport.json<Settled>({

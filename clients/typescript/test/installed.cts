@@ -20,8 +20,8 @@ test("messages are counted, cancelled, redriven and purged, and the queue is del
   while ((await queue.stats()).dead < 2) await sleep(100);
   await worker.close(Infinity);
   assert.equal(await queue.redrive({ reason: "UnprocessableError: a" }), 1);
-  const { bytes, oldestReady, ...counts } = await queue.stats();
-  assert(bytes > 0 && oldestReady >= 0);
+  const { bytes, oldestReady, oldestBlocked, ...counts } = await queue.stats();
+  assert(bytes > 0 && oldestReady >= 0 && oldestBlocked === 0);
   assert.deepEqual(counts, { ready: 1, inFlight: 0, delayed: 1, dead: 1, runnable: 1, unavailableShards: [] });
   assert.equal(await queue.purge({ olderThan: 3_600_000 }), 0);
   assert.deepEqual([await queue.purge({ states: ["dead"] }), await queue.purge(), await queue.redrive()], [1, 2, 0]);
@@ -64,4 +64,52 @@ test("a failed load returns a retained value, but not a deleted one", async () =
     cache.getOrLoad("k", () => cache.delete("k").then(failing)),
     /database/,
   );
+});
+
+test("single messages and groups are managed", async () => {
+  await using client = new Holdfast(OPTIONS);
+  const queue = client.queue(randomUUID());
+  await queue.create({ visibility: "10m", failuresMax: 1 });
+  await queue.pauseGroup("a", { send: false, duration: 3_600_000 });
+  const ids = await queue.sendAll(["a", "b", "c"].map((group) => ({ body: 1, group })));
+  await assert.rejects(queue.purgeGroup(undefined as never), TypeError);
+  assert.equal(await queue.purgeGroup("b"), 1);
+  await queue.deliverNow(await queue.send(2, { delay: "1h" }));
+  const worker = await queue.consume(() => Promise.reject(new Error("failed")));
+  while ((await queue.stats()).dead < 2) await sleep(100);
+  assert.match((await queue.consumers())[0]?.name ?? "", /^\d+@.*:node$/);
+  await worker.close(Infinity);
+  assert.equal(await queue.redrive({ ids }), 1);
+  await queue.resumeGroup("a");
+  assert.equal((await queue.stats()).runnable, 2);
+});
+
+test("a mistaken pattern is reported, found and reset", async () => {
+  const warnings: string[] = [];
+  await using client = new Holdfast({ ...OPTIONS, onWarning: (text) => warnings.push(text) });
+  const name = randomUUID();
+  const publish = () => client.topic(name).publish(1, { subject: "orders.eu", mandatory: true });
+  await client.queue(name).create({ topic: name, match: ["orders.>"] });
+  assert.match(warnings.join(), /orders\.>/);
+  await assert.rejects(publish(), { code: "subject-unmatched" });
+  assert.deepEqual(await client.topics({ prefix: name }), [{ name, subscriptions: 1, temporary: 0 }]);
+  assert.equal((await client.queues({ search: name, sort: "-dead", limit: 1 }))[0]?.topic, name);
+  await client.queue(name).update({ match: null, rate: { count: 1, per: 1000, burst: null }, groupMessagesMax: 5 });
+  assert.equal(await publish(), 1);
+  await assert.rejects(client.cache(name).update({ ttl: null }), { code: "cache-unknown" });
+});
+
+test("a schedule sends its message, and keeps its pause", async () => {
+  await using client = new Holdfast(OPTIONS);
+  const queue = client.queue(randomUUID());
+  await queue.create();
+  await queue.schedule("s", { a: 1 }, { every: 1000, catchUp: 60_000, group: "g" });
+  const message = await new Promise<Message>((resolve) => queue.consume(resolve));
+  assert.deepEqual([message.value, message.group, message.attributes.schedule], [{ a: 1 }, "g", "s"]);
+  await queue.pauseSchedule("s");
+  assert((await queue.schedule("s", 2, { cron: "@yearly", zone: "Asia/Tokyo", overlap: "allow" })).paused);
+  assert.equal(await queue.runSchedule("s"), (await queue.schedules())[0]?.lastMessageId);
+  await queue.resumeSchedule("s");
+  assert.equal((await queue.schedules())[0]?.next[0]?.getUTCHours(), 15);
+  assert.deepEqual([await queue.unschedule("s"), await queue.unschedule("s")], [true, false]);
 });

@@ -34,7 +34,8 @@ from ._errors import (
 )
 from ._grants import AsyncHold, AsyncLeadership
 from ._outgoing import Outgoing
-from ._queues import AsyncQueue, AsyncTopic, QueueSettings, QueueStats
+from ._queues import AsyncQueue, AsyncTopic, QueueSettings, QueueStats, ScheduleOptions
+from ._summaries import QueueConsumer, QueueSummary, ScheduleStatus, TopicSummary
 from ._values import Content, Duration, Serializer
 from ._worker import AsyncWorker
 
@@ -77,12 +78,17 @@ __all__ = [
     "OutcomeUnknownError",
     "Outgoing",
     "Queue",
+    "QueueConsumer",
     "QueueSettings",
     "QueueStats",
+    "QueueSummary",
     "RetryLaterError",
+    "ScheduleOptions",
+    "ScheduleStatus",
     "Semaphore",
     "Serializer",
     "Topic",
+    "TopicSummary",
     "UnavailableError",
     "UnprocessableError",
     "Worker",

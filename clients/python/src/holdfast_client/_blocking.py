@@ -14,9 +14,10 @@ from ._delivery import Message
 from ._errors import GrantLostError, HoldfastError
 from ._grants import AsyncGrant, AsyncHold, AsyncLeadership, GrantState, is_stop_request, thread_or_task
 from ._outgoing import SendOptions, as_items
-from ._queues import AsyncQueue, AsyncTopic
+from ._queues import AsyncQueue, AsyncTopic, ScheduleOptions
 from ._runtime import Coro, P, R, T, block
 from ._signals import sigterm_event
+from ._summaries import ScheduleStatus
 from ._values import Duration, seconds_or_unlimited
 from ._worker import AsyncWorker, run_until, shut_down
 
@@ -159,6 +160,21 @@ class Queue(_Wrapper[AsyncQueue]):
     purge = _blocking(AsyncQueue.purge)
     redrive = _blocking(AsyncQueue.redrive)
     delete = _blocking(AsyncQueue.delete)
+    update = _blocking(AsyncQueue.update)
+    deliver_now = _blocking(AsyncQueue.deliver_now)
+    pause_group = _blocking(AsyncQueue.pause_group)
+    resume_group = _blocking(AsyncQueue.resume_group)
+    purge_group = _blocking(AsyncQueue.purge_group)
+    consumers = _blocking(AsyncQueue.consumers)
+    schedules = _blocking(AsyncQueue.schedules)
+    pause_schedule = _blocking(AsyncQueue.pause_schedule)
+    resume_schedule = _blocking(AsyncQueue.resume_schedule)
+    run_schedule = _blocking(AsyncQueue.run_schedule)
+    unschedule = _blocking(AsyncQueue.unschedule)
+
+    def schedule(self, name: str, body: object, **options: Unpack[ScheduleOptions]) -> ScheduleStatus:
+        """Creates or replaces a schedule, which sends the body once per occurrence. A repetition changes nothing."""
+        return block(self._inner.schedule(name, self._inner._context.encode(body), **options))
 
     def send(self, body: object, *, guard: GrantState | None = None, **options: Unpack[SendOptions]) -> str:
         """Sends `bytes`, a `str`, a `Content` or anything else as JSON, and returns the message's id."""
@@ -201,12 +217,20 @@ class Topic(_Wrapper[AsyncTopic]):
         *,
         subject: str | None = None,
         optional: bool = False,
+        mandatory: bool = False,
         guard: GrantState | None = None,
         **options: Unpack[SendOptions],
     ) -> int:
-        """Sends to all matching queues or none, and returns their number. Unless `optional`, needs a subscription."""
+        """Sends to all matching queues or none, and returns their number. Unless `optional`, needs a subscription.
+
+        If `mandatory`, fails with `subject-unmatched` when no subscription matches.
+        """
         content = self._inner._context.encode(body)
-        return block(self._inner.publish(content, subject=subject, optional=optional, guard=guard, **options))
+        return block(
+            self._inner.publish(
+                content, subject=subject, optional=optional, mandatory=mandatory, guard=guard, **options
+            )
+        )
 
     def subscribe(
         self,
@@ -231,6 +255,7 @@ class Topic(_Wrapper[AsyncTopic]):
 class Cache(_Wrapper[AsyncCache]):
     create = _blocking(AsyncCache.create)
     define = _blocking(AsyncCache.define)
+    update = _blocking(AsyncCache.update)
     get = _blocking(AsyncCache.get)
     delete = _blocking(AsyncCache.delete)
     increment = _blocking(AsyncCache.increment)
@@ -279,6 +304,8 @@ class Holdfast(_Closing[AsyncHoldfast]):
         super().__init__(AsyncHoldfast(url, **options))
 
     lock = _wrapping(AsyncHoldfast.lock, Hold)
+    queues = _blocking(AsyncHoldfast.queues)
+    topics = _blocking(AsyncHoldfast.topics)
 
     def close(self, timeout: Duration = CLOSE_SECONDS) -> None:
         """Waits up to `timeout` for handlers and holders other than the caller, and ends the session."""

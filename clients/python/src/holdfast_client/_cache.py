@@ -14,7 +14,7 @@ from ._http import Response
 from ._runtime import Resource, log, on_private_loop, spawn
 from ._session import RETRY_SECONDS
 from ._transport import Lane, Request
-from ._values import Content, Duration, Json, decoded_by, members, segment
+from ._values import Content, Duration, Json, decoded_by, members, merge_patch, segment
 
 _MISSES = ("entry-unknown", "entry-absent")
 _FILL_WAIT_SECONDS = 5
@@ -115,7 +115,11 @@ class AsyncCache:
 
     async def define(self, **settings: Unpack[CacheSettings]) -> None:
         """Creates the cache or replaces all its settings."""
-        await self._context.json(Request("PUT", self._path, members(**settings)))
+        await self._context.define(Request("PUT", self._path, members(**settings)))
+
+    async def update(self, /, **changes: object) -> None:
+        """Changes the given `CacheSettings`, and keeps the others. `None` restores a default."""
+        await self._context.define(Request("PATCH", self._path, merge_patch(changes)))
 
     @on_private_loop
     async def get(self, key: str) -> Entry | None:

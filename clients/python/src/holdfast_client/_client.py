@@ -9,6 +9,7 @@ from ._grants import AsyncHold, thread_or_task
 from ._queues import AsyncQueue, AsyncTopic
 from ._runtime import Opening, Resource, on_private_loop
 from ._session import LOCK
+from ._summaries import QueueSummary, TopicSummary, queue_summary
 from ._values import Duration, seconds
 
 
@@ -52,6 +53,26 @@ class AsyncHoldfast(Resource):
 
     def cache(self, name: str) -> AsyncCache:
         return AsyncCache(self._context, name)
+
+    async def queues(
+        self,
+        *,
+        prefix: str | None = None,
+        topic: str | None = None,
+        search: str | None = None,
+        sort: str | None = None,
+        limit: int | None = None,
+    ) -> list[QueueSummary]:
+        """Lists queues. `search` has words of the name or topic; `sort` is a key such as `ready` or `-dead`."""
+        rows = await self._context.rows(
+            "queues", stats=True, prefix=prefix, topic=topic, search=search, sort=sort, limit=limit
+        )
+        return [queue_summary(row) for row in rows]
+
+    async def topics(self, *, prefix: str | None = None) -> list[TopicSummary]:
+        """Lists the topics that have subscriptions."""
+        rows = await self._context.rows("topics", prefix=prefix)
+        return [TopicSummary(row["topic"], row["subscriptions"], row["temporary"]) for row in rows]
 
     async def close(self, timeout: Duration = CLOSE_SECONDS) -> None:
         """Waits up to `timeout` for handlers and holders, and ends the session. If holders remain, lets it expire.

@@ -3,6 +3,7 @@
 import asyncio
 import math
 import os
+import re
 import socket
 from abc import abstractmethod
 from collections.abc import AsyncGenerator, Awaitable, Callable, Iterator
@@ -136,7 +137,25 @@ class Context:
 
     async def create(self, path: str, settings: Json) -> bool:
         request = Request("PUT", path, settings, headers={"If-None-Match": "*"}, accept=("version-differs",))
-        return "code" not in await self.json(request)
+        return "code" not in await self.define(request)
+
+    async def define(self, request: Request) -> Json:
+        return log_warnings(request.path, await self.json(request))
+
+    async def rows(self, path: str, **options: object) -> list[Json]:
+        """Returns the items of all pages, or only of the first if there is a `limit`."""
+        query, rows = members(**options), []
+        while True:
+            page = await self.json(Request("GET", path, query=query))
+            rows += page[path.rpartition("/")[2]]
+            for gap in filter(page.get, ("missingNodes", "unavailable", "unavailableGroups")):
+                log.warning("the list %s is incomplete; %s: %s", path, gap, page[gap])
+            if not page.get("cursor") or "limit" in query:
+                return rows
+            query = query | {"cursor": page["cursor"]}
+
+    def consumer_name(self) -> str:
+        return re.sub("[^ -~]", "_", f"{os.getpid()}@{socket.gethostname()}:{self.config.session_name}")[:128]
 
     async def watch(
         self, path: str, position: str, parse: Callable[[Json], Awaitable[T]], **query: str
@@ -223,3 +242,10 @@ class Activity(Resource):
 
     @abstractmethod
     async def _stop(self) -> None: ...
+
+
+def log_warnings(path: str, definition: Json) -> Json:
+    """Logs the server's warnings about a definition, such as a pattern that cannot match, and returns it."""
+    for warning in definition.get("warnings", ()):
+        log.warning("%s: %s", path, warning)
+    return definition

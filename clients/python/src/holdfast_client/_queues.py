@@ -3,15 +3,16 @@
 import asyncio
 import random
 import uuid
-from collections.abc import Awaitable, Callable, Iterable, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import timedelta
 from time import monotonic
 from typing import Literal, NotRequired, TypeAlias, TypedDict, Unpack
+from zoneinfo import ZoneInfo
 
 from ._callbacks import as_listener, on_current_loop
-from ._context import FAREWELL_SECONDS, Context
+from ._context import FAREWELL_SECONDS, Context, log_warnings
 from ._delivery import Message
 from ._errors import BatchError, HoldfastError, OutcomeUnknownError, UnavailableError, from_problem
 from ._grants import GrantState, fence
@@ -19,9 +20,10 @@ from ._outgoing import SendOptions, as_item, as_items, as_query, batches, messag
 from ._runtime import Opening, log, spawn
 from ._session import RETRY_SECONDS, Session
 from ._signals import in_main_task, sigterm_event
+from ._summaries import QueueConsumer, ScheduleStatus, schedule_status
 from ._tracing import trace_headers
 from ._transport import TRANSIENT, Request, Route
-from ._values import Duration, Json, members, seconds_or_unlimited, segment
+from ._values import Duration, Json, as_text, members, merge_patch, seconds_or_unlimited, segment
 from ._worker import AsyncWorker, Source, run_until, shut_down, start_worker
 
 _TARGET_LENGTH_MAX = 2048
@@ -56,11 +58,33 @@ class QueueSettings(TypedDict, total=False):
     bytes_max: int
     in_flight_max: int
     group_concurrency: int
+    group_messages_max: int
     rate: Rate
     group_rate: Rate
     topic: str
     match: list[str]
     when_full: Literal["reject", "skip"]
+
+
+class ScheduleSettings(TypedDict, total=False):
+    """The times of a schedule, which has either `cron` or `every`."""
+
+    cron: str
+    every: Duration
+    zone: str | ZoneInfo
+    overlap: Literal["skip", "allow"]
+    catch_up: Duration
+    paused: bool
+
+
+class ScheduleOptions(ScheduleSettings, total=False):
+    """The settings of a schedule, and the options of its message."""
+
+    group: str
+    priority: int
+    delay: Duration
+    ttl: Duration
+    attributes: Mapping[str, str]
 
 
 @dataclass(frozen=True)
@@ -76,6 +100,8 @@ class QueueStats:
     """How many messages workers could process at once, if that is known."""
     oldest_ready: timedelta
     unavailable_shards: tuple[int, ...]
+    oldest_blocked: timedelta = timedelta()
+    """The longest wait of a message whose group is held back, for example by its rate."""
 
 
 class _Destination:
@@ -129,7 +155,11 @@ class AsyncQueue(_Destination):
 
     async def define(self, **settings: Unpack[QueueSettings]) -> None:
         """Creates the queue or replaces all its settings."""
-        await self._context.json(Request("PUT", self._path, members(**settings)))
+        await self._context.define(Request("PUT", self._path, members(**settings)))
+
+    async def update(self, /, **changes: object) -> None:
+        """Changes the given `QueueSettings`, and keeps the others. `None` restores a default."""
+        await self._context.define(Request("PATCH", self._path, merge_patch(changes)))
 
     async def send(self, body: object, *, guard: GrantState | None = None, **options: Unpack[SendOptions]) -> str:
         """Sends `bytes`, a `str`, a `Content` or anything else as JSON, and returns the message's id."""
@@ -187,6 +217,7 @@ class AsyncQueue(_Destination):
             runnable=stats.get("runnable"),
             oldest_ready=timedelta(milliseconds=stats["oldestReadyMillis"]),
             unavailable_shards=tuple(stats["unavailable"]),
+            oldest_blocked=timedelta(milliseconds=stats.get("oldestBlockedMillis", 0)),
         )
 
     async def cancel(self, message_id: str) -> bool:
@@ -201,9 +232,22 @@ class AsyncQueue(_Destination):
         older_than: Duration | None = None,
     ) -> int:
         """Deletes messages, by default all that are not in flight, and returns their number."""
+        return await self._purge(states, older_than, None)
+
+    async def purge_group(
+        self,
+        group: str,
+        *,
+        states: Sequence[Literal["ready", "in-flight", "delayed", "dead"]] | None = None,
+        older_than: Duration | None = None,
+    ) -> int:
+        """Like `purge`, for the messages of one group."""
+        return await self._purge(states, older_than, as_text("group", group))
+
+    async def _purge(self, states: Sequence[str] | None, older_than: Duration | None, group: str | None) -> int:
         if states is not None and (isinstance(states, str) or not (states := list(states))):
             raise ValueError(f"states must be a list of at least one state, such as ['dead'], not {states!r}")
-        body, purged = members(states=states, older_than=older_than), 0
+        body, purged = members(states=states, older_than=older_than, group=group), 0
         while True:
             step = await self._context.json(Request("POST", f"{self._path}/purge", body, wait=_PURGE_SECONDS))
             purged += int(step["purged"])
@@ -212,11 +256,18 @@ class AsyncQueue(_Destination):
             body = body | {"upTo": step["upTo"]}
 
     async def redrive(
-        self, *, group: str | None = None, reason: str | None = None, per_second: int | None = None
+        self,
+        *,
+        group: str | None = None,
+        reason: str | None = None,
+        per_second: int | None = None,
+        ids: Sequence[str] | None = None,
     ) -> int:
         """Makes dead letters ready again, and returns their number. If the call is abandoned, the redrive continues."""
-        path, body = f"{self._path}/redrive", members(group=group, reason=reason, per_second=per_second)
+        path, body = f"{self._path}/redrive", members(group=group, reason=reason, per_second=per_second, ids=ids)
         started = await self._context.json(Request("POST", path, body))
+        if ids is not None:
+            return int(started["redriven"])
         while True:
             try:
                 progress = await self._context.json(Request("GET", path, query={"task": started["task"]}))
@@ -226,6 +277,56 @@ class AsyncQueue(_Destination):
             if progress["state"] != "RUNNING":
                 return int(progress["redriven"])
             await asyncio.sleep(RETRY_SECONDS)
+
+    async def deliver_now(self, message_id: str) -> None:
+        """Ends the delay or backoff of a message."""
+        await self._context.json(Request("PATCH", f"{self._path}/messages/{segment(message_id)}", {"delay": "0s"}))
+
+    async def pause_group(
+        self, group: str, *, send: bool = True, receive: bool = True, duration: Duration | None = None
+    ) -> None:
+        """Pauses sending to one message group and receiving from it. A direction that is False is resumed."""
+        body = members(group=as_text("group", group), send=send, receive=receive, **{"for": duration})
+        await self._context.json(Request("POST", f"{self._path}/pause", body))
+
+    async def resume_group(self, group: str) -> None:
+        await self.pause_group(group, send=False, receive=False)
+
+    async def consumers(self) -> list[QueueConsumer]:
+        """Returns the consumers on all nodes. If a node or shard is missing from the result, logs a warning."""
+        rows = await self._context.rows(f"{self._path}/consumers")
+        return [QueueConsumer(row["consumer"], row["waiting"], row["inFlight"], tuple(row["nodes"])) for row in rows]
+
+    async def schedule(self, name: str, body: object, **options: Unpack[ScheduleOptions]) -> ScheduleStatus:
+        """Creates or replaces a schedule, which sends the body once per occurrence. A repetition changes nothing."""
+        rest = dict(options)
+        settings = members(**{key: rest.pop(key, None) for key in ScheduleSettings.__annotations__})
+        if "zone" in settings:
+            settings["zone"] = as_text("zone", settings["zone"])
+        settings["message"] = as_item(self._context.encode(body), message_options(rest))
+        return schedule_status(await self._context.json(Request("PUT", self._schedule_path(name), settings)))
+
+    async def schedules(self) -> list[ScheduleStatus]:
+        return [schedule_status(row) for row in await self._context.rows(f"{self._path}/schedules")]
+
+    async def pause_schedule(self, name: str) -> None:
+        await self._context.json(Request("POST", f"{self._schedule_path(name)}/pause"))
+
+    async def resume_schedule(self, name: str) -> None:
+        """Resumes a schedule. The occurrences during its pause are not sent."""
+        await self._context.json(Request("POST", f"{self._schedule_path(name)}/resume"))
+
+    async def run_schedule(self, name: str) -> str:
+        """Sends the message of a schedule now, and returns its id. Can fail with `schedule-overlap`."""
+        return str((await self._context.json(Request("POST", f"{self._schedule_path(name)}/run")))["id"])
+
+    async def unschedule(self, name: str) -> bool:
+        """Deletes a schedule, and returns whether it existed. The messages that it has sent remain."""
+        request = Request("DELETE", self._schedule_path(name), accept=("schedule-unknown",))
+        return "code" not in await self._context.json(request)
+
+    def _schedule_path(self, name: str) -> str:
+        return f"{self._path}/schedules/{segment(name)}"
 
     async def delete(self) -> bool:
         """Deletes the queue with all its messages, and returns whether it existed."""
@@ -242,12 +343,17 @@ class AsyncTopic(_Destination):
         *,
         subject: str | None = None,
         optional: bool = False,
+        mandatory: bool = False,
         guard: GrantState | None = None,
         **options: Unpack[SendOptions],
     ) -> int:
-        """Sends to all matching queues or none, and returns their number. Unless `optional`, needs a subscription."""
+        """Sends to all matching queues or none, and returns their number. Unless `optional`, needs a subscription.
+
+        If `mandatory`, fails with `subject-unmatched` when no subscription matches.
+        """
         message = message_options({"subject": subject, **options})
-        return int((await self._send(body, guard, message, members(optional=optional)))["queues"])
+        query = members(optional=optional, mandatory=mandatory or None)  # older nodes reject the parameter
+        return int((await self._send(body, guard, message, query))["queues"])
 
     def subscribe(
         self,
@@ -281,6 +387,7 @@ class _TemporaryQueue(Source):
             if self._exists:
                 return
             queue = await session.send(Request("PUT", self.path, {**self._settings, "session": session.id}))
+            log_warnings(self.path, queue)
             if queue.get("pendingShards"):
                 raise UnavailableError(f"the data group of the topic {self.name} is unavailable", "unavailable")
             if self._existed:

@@ -21,7 +21,7 @@ _RAW_TYPES = ("", "text/plain", "application/octet-stream")
 
 _DURATIONS = re.compile(
     "backoff(_max)?|claim|deduplication|(lock_)?delay|keep_dead|lease|min_hold|per|stale_.+|(negative_)?ttl"
-    "|older_than|visibility|wait"
+    "|catch_up|every|for|older_than|visibility|wait"
 )
 
 
@@ -154,14 +154,24 @@ def segment(name: str) -> str:
 
 def members(**options: Any) -> Json:
     """Returns options as the API names and formats them. The server rejects unknown ones."""
+    return _members(options, keep_none=False)
+
+
+def merge_patch(changes: Mapping[str, Any]) -> Json:
+    """Like `members`, but keeps `None`, which restores a default."""
+    return _members(changes, keep_none=True)
+
+
+def _members(options: Mapping[str, Any], *, keep_none: bool) -> Json:
     result = {}
     for name, value in options.items():
         if value is None:
-            continue
-        if _DURATIONS.fullmatch(name):
+            if not keep_none:
+                continue
+        elif _DURATIONS.fullmatch(name):
             millis = seconds(name, value) * 1000
             value = f"{max(1, round(millis)) if millis else 0}ms"  # zero can mean "unlimited"
         elif isinstance(value, Mapping):
-            value = dict(value) if name == "attributes" else members(**value)
+            value = dict(value) if name == "attributes" else _members(value, keep_none=keep_none)
         result[re.sub("_(.)", lambda match: match[1].upper(), name)] = value
     return result

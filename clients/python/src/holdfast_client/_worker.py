@@ -82,7 +82,9 @@ class AsyncWorker(Activity):
                 await self._source.prepare()
                 wait = 0 if first else _POLL_SECONDS
                 queue, requested = self._source.path, monotonic()
-                for row in await self._send(done, {"max": count, "wait": f"{wait}s", "onePerGroup": True}, wait):
+                consumer = self._context.consumer_name()
+                receive = {"max": count, "wait": f"{wait}s", "onePerGroup": True, "consumer": consumer}
+                for row in await self._send(done, receive, wait):
                     delivery = Delivery(self._context, queue, row, requested)
                     count -= 1
                     self._running.add(delivery)
