@@ -3,6 +3,8 @@ package io.holdfast.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +42,30 @@ class SubjectTest {
         assertThat(matches("#.a.".repeat(31) + "b", longest)).isFalse();
         assertThat(matches("#.a.".repeat(31) + "*", longest)).isTrue();
         assertThat(matches(longest, longest)).isTrue();
-        assertThatThrownBy(() -> Subject.check(longest + ".a")).hasMessageContaining("63");
+        assertThatThrownBy(() -> Subject.checkPattern(longest + ".a")).hasMessageContaining("63");
+    }
+
+    @Test
+    void valuesThatLevel6RejectsRequireLevel7() {
+        assertThat(List.of("", "eu.de.paid")).map(Subject::featureLevel).containsOnly(6);
+        assertThat(List.of("a.", "a*", "a\n", "a".repeat(256), "a.".repeat(63) + "a"))
+                .map(Subject::featureLevel)
+                .containsOnly(7);
+        assertThat(List.of(0, 1, 16, 17))
+                .map(count -> subscription(count, "a").featureLevel())
+                .containsExactly(7, 6, 6, 7);
+    }
+
+    @Test
+    void patternsAndTheirWordsAreLimited() {
+        var longest = "a.".repeat(62) + "a";
+
+        assertThat(subscription(16, longest).match()).hasSize(16);
+        assertThatThrownBy(() -> subscription(17, longest)).hasMessageContaining("number of words");
+        assertThatThrownBy(() -> subscription(129, "a")).hasMessageContaining("number of patterns");
+    }
+
+    private static Subscription subscription(int count, String pattern) {
+        return new Subscription(new TopicName("t"), Collections.nCopies(count, pattern), Subscription.WhenFull.SKIP);
     }
 }

@@ -49,7 +49,7 @@ class GoldenBytesTest {
 
         var value = codec.decodeRecord(frozen.wrapper(), golden.bytes());
 
-        assertThat(asReleased(textOf(value))).isEqualTo(golden.text());
+        assertThat(asReleased(textOf(value))).isEqualTo(asReleased(golden.text()));
         assertThat(codec.encodeRecord(value)).isEqualTo(golden.bytes());
     }
 

@@ -1,5 +1,6 @@
 package io.holdfast.queue.shard;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.NewMessage;
 import io.holdfast.queue.PublishCommand;
 import io.holdfast.queue.QueueResult;
@@ -27,7 +28,7 @@ final class NaiveTopic {
         return (subject.isEmpty() ? "" : "/" + subject.replace('.', '/')).matches(expression);
     }
 
-    static QueueResult publish(long sequence, PublishCommand command, Collection<NaiveShard> shards) {
+    static QueueResult publish(long sequence, PublishCommand command, Collection<NaiveShard> shards, int level) {
         var results = new ArrayList<Publication>();
         var blocked = new HashMap<String, Publication>();
         for (var entry : command.messages()) {
@@ -36,7 +37,7 @@ final class NaiveTopic {
                             .anyMatch(pattern -> matches(pattern, entry.subject())))
                     .toList();
             var message = entry.message();
-            var result = publish(sequence * 1024 + results.size(), message, matching, blocked.get(message.group()));
+            var result = publish(sequence * 1024 + results.size(), message, matching, blocked.get(message.group()), level);
             if (message.group() != null && result.acceptance().fate().isTemporary()) {
                 blocked.put(message.group(), result);
             }
@@ -46,10 +47,23 @@ final class NaiveTopic {
     }
 
     private static Publication publish(
-            long number, NewMessage message, List<NaiveShard> shards, @Nullable Publication blocked) {
+            long number, NewMessage message, List<NaiveShard> shards, @Nullable Publication blocked, int level) {
+        boolean isolates = level >= FeatureBound.ISOLATION;
+        var deciding = shards.stream()
+                .filter(shard -> !isolates || !shard.settings.subscription().skips())
+                .toList();
+        if (blocked != null && isolates && deciding.isEmpty()) {
+            return blocked;
+        }
         var skipping = new ArrayList<NaiveShard>();
         for (var shard : shards) {
             var check = shard.check(number, message);
+            if (!deciding.contains(shard)) {
+                if (!check.fate().isAccepted()) {
+                    skipping.add(shard);
+                }
+                continue;
+            }
             if (blocked != null && check.fate() != SendOutcome.DUPLICATE) {
                 return blocked;
             }
@@ -68,7 +82,7 @@ final class NaiveTopic {
                 accepted.stream().filter(one -> one.fate() == SendOutcome.SENT).count();
         var newest = accepted.stream()
                 .max(Comparator.comparingLong(Acceptance::message))
-                .orElse(new Acceptance(SendOutcome.SENT, 0));
+                .orElse(new Acceptance(isolates ? SendOutcome.NOT_COPIED : SendOutcome.SENT, 0));
         return new Publication(newest, added, accepted.size() - added, skipping.size(), null);
     }
 }

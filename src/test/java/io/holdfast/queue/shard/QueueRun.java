@@ -1,12 +1,9 @@
 package io.holdfast.queue.shard;
 
-import io.holdfast.core.FeatureBound;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import io.holdfast.queue.shard.QueuePrimitive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.Event;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.InMemoryKeyValueStore;
 import io.holdfast.core.Redistribution.OldGroup;
 import io.holdfast.core.Stamp;
@@ -31,6 +28,7 @@ import io.holdfast.queue.QueueResult.Sent;
 import io.holdfast.queue.QueueResult.SettledAndReceived;
 import io.holdfast.queue.Settlement;
 import io.holdfast.queue.Shard;
+import io.holdfast.queue.shard.QueuePrimitive;
 import io.holdfast.testing.InMemoryGroups;
 import io.holdfast.testing.Rows;
 import java.util.ArrayList;
@@ -40,6 +38,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Applies moves to the machine and to the reference model, and compares them after each move. */
@@ -228,9 +228,11 @@ final class QueueRun {
         var at = new Stamp(++sequence, now);
         var events = new ArrayList<Event>();
         naive.values().forEach(shard -> shard.begin(at, events));
-        var expected = NaiveTopic.publish(sequence, command, naive.values());
+        // During an upgrade, publications of both levels are interleaved.
+        int level = sequence % 2 == 0 ? FeatureBound.TOPICS : FeatureBound.ISOLATION;
+        var expected = NaiveTopic.publish(sequence, command, naive.values(), level);
         naive.values().forEach(NaiveShard::announce);
-        var actual = machine.apply(at, command);
+        var actual = machine.apply(at, command, level);
         same(expected, actual.result(), command);
         same(events, actual.events(), command);
     }

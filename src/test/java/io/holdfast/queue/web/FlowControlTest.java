@@ -38,7 +38,6 @@ class FlowControlTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {'match':['a']}                            | add "topic"
-            {'topic':'t','match':[]}                   | number of patterns
             {'topic':'t','match':['a*']}               | whole words
             {'topic':'t','match':['a..b']}             | single dots
             {'topic':'t','whenFull':'drop'}            | whenFull
