@@ -11,7 +11,9 @@ public interface NodeChannels {
         HISTORY(-1),
         EVENTS(-2),
         /** Requires {@link io.holdfast.core.FeatureBound#RECLAMATION}. */
-        CAPACITY(-3);
+        CAPACITY(-3),
+        /** Requires {@link io.holdfast.core.FeatureBound#SCHEDULES}. */
+        CLOCK(-5);
 
         private final byte tag;
 

@@ -38,6 +38,7 @@ public enum Limit {
     SETTLED_RECEIPTS(WhenFull.RECYCLES, "later settlements"),
     GROUP_RATES(WhenFull.REJECTS, "expiry"),
     PAUSED_GROUPS(WhenFull.REJECTS, "resuming message groups"),
+    QUEUE_SCHEDULES(WhenFull.REJECTS, "deleting schedules"),
     TOPIC_SUBSCRIPTIONS(WhenFull.REJECTS, "deleting subscriptions"),
     TEMPORARY_SUBSCRIPTIONS(WhenFull.REJECTS, "deleting subscriptions, or the end of their sessions"),
     TEMPORARY_QUEUES(WhenFull.REJECTS, "deleting queues, or the end of their session"),

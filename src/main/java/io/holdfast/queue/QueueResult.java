@@ -238,4 +238,27 @@ public sealed interface QueueResult extends Result {
         /** The receipt is not the message's current one, or the message no longer exists. */
         STALE
     }
+
+    /** A schedule was defined or deleted. The result omits the definition, because it is stored for retries. */
+    record ScheduleChanged(boolean created, ScheduleStatus status) implements QueueResult {}
+
+    record SchedulesFired() implements QueueResult {}
+
+    record ScheduleRefused(ScheduleRefusal reason) implements QueueResult {
+
+        @Override
+        public boolean isTemporary() {
+            return reason == ScheduleRefusal.SCHEDULES_MAX || reason == ScheduleRefusal.QUOTA;
+        }
+    }
+
+    /** Why a {@link ScheduleCommand} changed nothing. */
+    enum ScheduleRefusal {
+        NO_SHARD,
+        NO_SCHEDULE,
+        VERSION_DIFFERS,
+        OVERLAP,
+        SCHEDULES_MAX,
+        QUOTA
+    }
 }

@@ -62,6 +62,9 @@ final class OperationAccess {
             .row(WRITER, NAMED, "deleteQueue")
             .row(OPERATOR, NAMED, "pauseQueue", "resumeQueue", "purgeQueue")
             .row(OPERATOR, NAMED, "redriveQueue", "cancelRedrive")
+            // These omit the message unless the caller is a writer.
+            .row(READER, NAMED, "getSchedule", "listSchedules")
+            .row(WRITER, NAMED, "defineSchedule", "deleteSchedule", "pauseSchedule", "resumeSchedule", "runSchedule")
             .row(READER, ALL, "getMirror")
             .row(OPERATOR, ALL, "discardMirror", "restoreMirror")
             .kind("topic")

@@ -36,6 +36,11 @@ public final class CatalogQuotas {
         return quota("semaphore", properties.semaphoresMax());
     }
 
+    /** The limit applies to each data group. */
+    public @Nullable Quota forSchedules() {
+        return quota("queue", properties.schedulesMax());
+    }
+
     /** Null without authentication, and during an upgrade. A caller that may delete all definitions has no limit. */
     private @Nullable Quota quota(String kind, int max) {
         var caller = Caller.current();
@@ -46,7 +51,7 @@ public final class CatalogQuotas {
                 caller.principal(), caller.access().allows(AccessRole.OPERATOR, kind, "") ? Integer.MAX_VALUE : max);
     }
 
-    /** @param kind cache, queue or semaphore */
+    /** @param kind cache, queue, schedule or semaphore */
     public static Problem exhausted(ProblemType type, String kind) {
         return Problem.of(
                 type,

@@ -24,6 +24,7 @@ import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
             "holdfast.audit.directory=target/audit-of-tests/${PID}",
             "holdfast.security.sessions-max=20",
             "holdfast.security.semaphores-max=10",
+            "holdfast.security.schedules-max=2",
             "holdfast.audit.file-max=200KB"
         })
 @Concurrent

@@ -17,6 +17,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ComponentScan;
+import org.springframework.context.annotation.Primary;
 
 /** A node without Raft: the complete HTTP server over in-memory replicas. Not a component, so that no scan finds it. */
 @EnableAutoConfiguration
@@ -101,6 +102,12 @@ public class EdgeApplication {
     @Bean
     SettableVerification verification() {
         return new SettableVerification();
+    }
+
+    @Bean
+    @Primary
+    SettableScheduleClock scheduleClock() {
+        return new SettableScheduleClock();
     }
 
     @Bean

@@ -97,7 +97,8 @@ final class WireTypes {
                             "io.holdfast.queue.shard.ShardSnapshot$ShardRow",
                             "io.holdfast.queue.shard.GroupRateTable$GroupRate",
                             "io.holdfast.queue.shard.ShardSnapshot$GroupInLine",
-                            "io.holdfast.queue.shard.ShardSnapshot$Block")),
+                            "io.holdfast.queue.shard.ShardSnapshot$Block",
+                            "io.holdfast.queue.ScheduleRow")),
             Map.entry("key", List.of("io.holdfast.apikey.ApiKeyView")),
             Map.entry(
                     "roster",

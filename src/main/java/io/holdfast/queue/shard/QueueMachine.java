@@ -48,6 +48,9 @@ import io.holdfast.queue.QueueResult.Delivered;
 import io.holdfast.queue.QueueResult.Reason;
 import io.holdfast.queue.QueueResult.Refused;
 import io.holdfast.queue.QueueResult.SettledAndReceived;
+import io.holdfast.queue.ScheduleCommand;
+import io.holdfast.queue.ScheduleDefinition;
+import io.holdfast.queue.ScheduleQuery;
 import io.holdfast.queue.Shard;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,6 +94,7 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
     private final TreeMap<Shard, ShardState> shards = new TreeMap<>();
     private final ShardTimers shardTimers = new ShardTimers();
     private final TopicIndex topics = new TopicIndex();
+    private final ScheduleTable schedules = new ScheduleTable();
 
     public QueueMachine(KeyValueStore keyValueStore) {
         this(keyValueStore, BacklogPaging.Size.USUAL);
@@ -121,6 +125,12 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
                 var published = new TopicFanOut(step, level).publish(publish, subscribers);
                 subscribers.forEach(subscriber -> finish(step, subscriber.shard()));
                 yield published;
+            }
+            case ScheduleCommand toSchedules -> {
+                var commands = new ScheduleCommands(schedules, shards, step);
+                var applied = commands.apply(toSchedules);
+                commands.touched.forEach(shard -> finish(step, shards.get(shard)));
+                yield applied;
             }
         };
         return new CommandOutcome<>(result, step.events());
@@ -202,6 +212,7 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
         shards.remove(shard.shard);
         shardTimers.remove(shard);
         topics.remove(shard);
+        schedules.removeAll(shard);
         shard.storage.removeAll();
         step.emit(new QueueEvent.ShardDropped(shard.shard, shard.birth, shard.messages()));
     }
@@ -279,6 +290,9 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
 
     @Override
     public RemoteQueryResult query(RemoteQuery<?> remoteQuery, long nowMillis) {
+        if (remoteQuery instanceof ScheduleQuery ofSchedules) {
+            return schedules.query(ofSchedules);
+        }
         var asked = (QueueQuery<?>) remoteQuery;
         if (asked instanceof QueueQuery.ListShards roll) {
             return roll(roll);
@@ -332,6 +346,7 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
     public @Nullable Result answerWithoutLog(MessagingCommand command, long nowMillis) {
         return switch (command) {
             case QueueCommand toShard -> predict(toShard, nowMillis);
+            case ScheduleCommand _ -> null;
             case PublishCommand publish ->
                 topics.of(publish.topic()).isEmpty() ? new QueueResult.NoSubscription() : null;
         };
@@ -386,6 +401,9 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
 
     @Override
     public boolean growsBy(MessagingCommand command) {
+        if (command instanceof ScheduleCommand.DefineSchedule define) {
+            return schedules.growsBy(define);
+        }
         if (command instanceof Send send) {
             var shard = shards.get(send.shard());
             return shard == null || !send.messages().stream().allMatch(each -> SendCommands.isKnown(shard, each));
@@ -412,6 +430,7 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
             report.add(Limit.MESSAGES_IN_FLIGHT, queue, shard.inFlight.size(), shard.inFlightMax());
             report.add(Limit.DEDUPLICATION_IDS, queue, shard.deduplication.size(), QueueLimits.DEDUPLICATION_IDS_MAX);
             report.add(Limit.SETTLED_RECEIPTS, queue, shard.settled.size(), QueueLimits.SETTLED_MAX);
+            report.add(Limit.QUEUE_SCHEDULES, queue, shard.schedules, ScheduleDefinition.PER_QUEUE_MAX);
             report.add(Limit.GROUP_RATES, queue, shard.groupRates.size(), QueueLimits.RATED_GROUPS_MAX);
             report.add(Limit.PAUSED_GROUPS, queue, shard.groupPauses.size(), QueueLimits.PAUSED_GROUPS_MAX);
         }
@@ -420,6 +439,7 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
     @Override
     public void save(RowSink rows) {
         ShardSnapshot.save(shards.values(), rows);
+        schedules.save(rows);
     }
 
     @Override
@@ -429,5 +449,6 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
             topics.add(shard);
             shardTimers.follow(shard);
         }
+        schedules.load(rows, shards);
     }
 }

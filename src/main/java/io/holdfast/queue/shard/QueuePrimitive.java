@@ -14,6 +14,8 @@ import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueQuery;
 import io.holdfast.queue.QueueQueryResult;
 import io.holdfast.queue.QueueResult;
+import io.holdfast.queue.ScheduleCommand;
+import io.holdfast.queue.ScheduleQuery;
 import java.util.List;
 
 /** Registers the queue shards with the replica and the wire format. */
@@ -51,7 +53,11 @@ public final class QueuePrimitive extends Primitive<MessagingCommand, QueueMachi
                 new TypeTag<>(11, 1, QueueCommand.Redrive.class),
                 new TypeTag<>(12, 1, QueueCommand.CancelRedrive.class),
                 new TypeTag<>(13, 1, PublishCommand.class),
-                new TypeTag<>(14, 1, QueueCommand.RedriveMessages.class));
+                new TypeTag<>(14, 1, QueueCommand.RedriveMessages.class),
+                new TypeTag<>(25, 1, ScheduleCommand.DefineSchedule.class),
+                new TypeTag<>(26, 1, ScheduleCommand.DeleteSchedule.class),
+                new TypeTag<>(27, 1, ScheduleCommand.RunSchedule.class),
+                new TypeTag<>(28, 1, ScheduleCommand.FireSchedules.class));
     }
 
     @Override
@@ -73,7 +79,10 @@ public final class QueuePrimitive extends Primitive<MessagingCommand, QueueMachi
                 new TypeTag<>(14, 1, QueueResult.Published.class),
                 new TypeTag<>(15, 1, QueueResult.NoSubscription.class),
                 new TypeTag<>(16, 1, QueueResult.TooManyCopies.class),
-                new TypeTag<>(17, 1, QueueResult.Redriven.class));
+                new TypeTag<>(17, 1, QueueResult.Redriven.class),
+                new TypeTag<>(25, 1, QueueResult.ScheduleChanged.class),
+                new TypeTag<>(26, 1, QueueResult.SchedulesFired.class),
+                new TypeTag<>(27, 1, QueueResult.ScheduleRefused.class));
     }
 
     @Override
@@ -86,7 +95,9 @@ public final class QueuePrimitive extends Primitive<MessagingCommand, QueueMachi
                 new TypeTag<>(5, 1, QueueQuery.CheckAvailability.class),
                 new TypeTag<>(6, 1, QueueQuery.ListShards.class),
                 new TypeTag<>(7, 1, QueueQuery.OldestBlocked.class),
-                new TypeTag<>(8, 1, QueueQuery.Holders.class));
+                new TypeTag<>(8, 1, QueueQuery.Holders.class),
+                new TypeTag<>(25, 1, ScheduleQuery.ListSchedules.class),
+                new TypeTag<>(26, 1, ScheduleQuery.DueSchedules.class));
     }
 
     @Override
@@ -99,7 +110,8 @@ public final class QueuePrimitive extends Primitive<MessagingCommand, QueueMachi
                 new TypeTag<>(5, 1, QueueQueryResult.Availability.class),
                 new TypeTag<>(6, 1, QueueQueryResult.ShardPage.class),
                 new TypeTag<>(7, 1, QueueQueryResult.BlockedAge.class),
-                new TypeTag<>(8, 1, QueueQueryResult.HolderCounts.class));
+                new TypeTag<>(8, 1, QueueQueryResult.HolderCounts.class),
+                new TypeTag<>(25, 1, ScheduleQuery.SchedulePage.class));
     }
 
     @Override

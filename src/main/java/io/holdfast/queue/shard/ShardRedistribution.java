@@ -1,11 +1,12 @@
 package io.holdfast.queue.shard;
 
-import io.holdfast.core.Redistribution.OldGroup;
-import io.holdfast.core.Redistribution.NewGroups;
 import io.holdfast.core.Redistribution;
+import io.holdfast.core.Redistribution.NewGroups;
+import io.holdfast.core.Redistribution.OldGroup;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.queue.DeliveryRate;
+import io.holdfast.queue.ScheduleRow;
 import io.holdfast.queue.Shard;
 import io.holdfast.queue.shard.GroupRateTable.GroupRate;
 import io.holdfast.queue.shard.ShardSnapshot.Block;
@@ -17,12 +18,13 @@ import io.holdfast.queue.shard.ShardSnapshot.ShardRow;
 import io.holdfast.queue.shard.ShardSnapshot.Shards;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** Moves whole shards: message ids, receipts, counters and the order of delivery stay as they are. */
 final class ShardRedistribution implements Redistribution {
 
-    private record Moved(ShardRow row, List<Record> following) {}
+    private record Moved(ShardRow row, List<Record> following, List<ScheduleRow> schedules) {}
 
     private final NewGroups groups;
     private final List<TreeMap<Shard, Moved>> moved = new ArrayList<>();
@@ -39,10 +41,12 @@ final class ShardRedistribution implements Redistribution {
 
     @Override
     public void add(OldGroup old, RowSource rows, int version) {
+        var schedules = new TreeMap<Shard, List<ScheduleRow>>();
         for (int left = rows.take(Shards.class).count(); left > 0; left--) {
             var row = rows.take(ShardRow.class);
             var following = following(row, rows, old.laterMillis());
             var shard = row.shard();
+            var ownSchedules = schedules.computeIfAbsent(shard, _ -> new ArrayList<>());
             int group = groups.groupOf(shard.placementKey(row.settings().topic()), shard.number());
             // A queue that was recreated under another topic may have left a shard in its previous group.
             var namesake = moved.get(group).get(shard);
@@ -55,7 +59,12 @@ final class ShardRedistribution implements Redistribution {
             long id = ++lastId;
             new ShardStorage(old.store(), row.id())
                     .copyTo(new ShardStorage(groups.store(group), id), old.laterMillis());
-            moved.get(group).put(shard, new Moved(moved(row, id, old.laterMillis()), following));
+            moved.get(group).put(shard, new Moved(moved(row, id, old.laterMillis()), following, ownSchedules));
+        }
+        // Schedules use wall-clock instants, which are not shifted.
+        while (rows.hasNext()) {
+            var schedule = rows.take(ScheduleRow.class);
+            Objects.requireNonNull(schedules.get(schedule.id().shard())).add(schedule);
         }
     }
 
@@ -138,5 +147,6 @@ final class ShardRedistribution implements Redistribution {
             rows.put(shard.row());
             shard.following().forEach(rows::put);
         }
+        shards.forEach(shard -> shard.schedules().forEach(rows::put));
     }
 }

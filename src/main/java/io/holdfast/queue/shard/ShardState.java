@@ -1,9 +1,10 @@
 package io.holdfast.queue.shard;
 
 import static io.holdfast.core.FeatureBound.ISOLATION;
-import io.holdfast.core.FeatureBound;
 import static io.holdfast.core.FeatureBound.RECLAMATION;
 import static io.holdfast.core.FeatureBound.REVISED_RULES;
+
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.KeyValueStore;
 import io.holdfast.queue.MessageLease;
 import io.holdfast.queue.MessageState;
@@ -60,6 +61,8 @@ final class ShardState {
     boolean wasPending;
 
     int patternHeapBytes;
+    int schedules;
+    long scheduleHeapBytes;
 
     final MessageSlab slab = new MessageSlab();
     final MessageIndex index = new MessageIndex(slab);
@@ -191,6 +194,7 @@ final class ShardState {
                 + groupRates.heapBytes()
                 + groupPauses.heapBytes()
                 + patternHeapBytes
+                + scheduleHeapBytes
                 + deduplication.heapBytes()
                 + settled.heapBytes();
     }

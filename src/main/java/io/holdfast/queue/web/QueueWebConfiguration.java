@@ -3,6 +3,7 @@ package io.holdfast.queue.web;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.catalog.QueueCatalogPrimitive;
 import io.holdfast.queue.service.QueueProblems;
+import io.holdfast.queue.service.ScheduleProblems;
 import io.holdfast.queue.shard.QueuePrimitive;
 import io.holdfast.queue.web.MessageResponses.BatchView;
 import io.holdfast.queue.web.MessageResponses.MessagePageView;
@@ -112,5 +113,18 @@ class QueueWebConfiguration {
                 OperationDocs.of("getMirror", MirrorView.class).needsNoMajority(),
                 OperationDocs.of("restoreMirror", MirrorView.class).unfenced(),
                 OperationDocs.of("discardMirror", MirrorView.class).unfenced().removes());
+    }
+
+    @Bean
+    ApiDocs scheduleDocs() {
+        return ApiDocs.of(
+                ScheduleProblems.class,
+                OperationDocs.of("defineSchedule", ScheduleView.class).common(),
+                OperationDocs.of("getSchedule", ScheduleView.class),
+                OperationDocs.of("listSchedules", ScheduleController.SchedulePageView.class),
+                OperationDocs.of("pauseSchedule", ScheduleView.class),
+                OperationDocs.of("resumeSchedule", ScheduleView.class),
+                OperationDocs.of("runSchedule", ScheduleController.ScheduleRunView.class),
+                OperationDocs.of("deleteSchedule", ScheduleController.DeletedScheduleView.class).removes());
     }
 }

@@ -7,17 +7,20 @@ import io.holdfast.web.DefinitionKind.Stored;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.ScheduleSection;
 import io.holdfast.web.SettingsJson;
 import io.holdfast.web.admin.DefinitionsPlan.Action;
 import io.holdfast.web.admin.DefinitionsPlan.Change;
 import io.holdfast.web.admin.DefinitionsPlan.Difference;
 import io.holdfast.web.routing.JsonInput;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -32,14 +35,21 @@ final class DefinitionsCatalog {
     private final DefinitionKind<?> queues;
     private final DefinitionKind<?> caches;
     private final DefinitionKind<?> semaphores;
+    private final ScheduleSection schedules;
     private final JsonMapper mapper;
     private final JsonInput input;
     private final SettingsJson fields;
 
-    DefinitionsCatalog(List<DefinitionKind<?>> kinds, JsonMapper mapper, JsonInput input, SettingsJson fields) {
+    DefinitionsCatalog(
+            List<DefinitionKind<?>> kinds,
+            ScheduleSection schedules,
+            JsonMapper mapper,
+            JsonInput input,
+            SettingsJson fields) {
         this.queues = named(kinds, "queue");
         this.caches = named(kinds, "cache");
         this.semaphores = named(kinds, "semaphore");
+        this.schedules = schedules;
         this.mapper = mapper;
         this.input = input;
         this.fields = fields;
@@ -53,7 +63,11 @@ final class DefinitionsCatalog {
     }
 
     DefinitionsFile export(String prefix) {
-        return new DefinitionsFile(export(queues, prefix), export(caches, prefix), export(semaphores, prefix));
+        var queueSection = export(queues, prefix);
+        var byQueue = new LinkedHashMap<String, Map<String, Object>>();
+        schedules.existing(prefix).forEach((queue, kind) -> byQueue.put(queue, export(kind, "")));
+        return new DefinitionsFile(
+                queueSection, export(caches, prefix), export(semaphores, prefix), byQueue.isEmpty() ? null : byQueue);
     }
 
     private <S> Map<String, Object> export(DefinitionKind<S> kind, String prefix) {
@@ -72,15 +86,37 @@ final class DefinitionsCatalog {
         var sections = Stream.of(file.queues(), file.caches(), file.semaphores())
                 .filter(Objects::nonNull)
                 .toList();
-        if (sections.isEmpty()) {
+        if (sections.isEmpty() && file.schedules() == null) {
             throw ProblemException.badRequest(
-                    "there are no definitions; specify \"queues\", \"caches\" or \"semaphores\"");
+                    "there are no definitions; specify \"queues\", \"schedules\", \"caches\" or \"semaphores\"");
         }
         var changes = new ArrayList<>(changes(queues, file.queues(), caller));
         changes.addAll(changes(caches, file.caches(), caller));
         changes.addAll(changes(semaphores, file.semaphores(), caller));
-        return new DefinitionsPlan(
-                changes, sections.stream().mapToInt(Map::size).sum() - changes.size());
+        int count = sections.stream().mapToInt(Map::size).sum();
+        if (file.schedules() != null) {
+            changes.addAll(scheduleChanges(file.schedules(), changes, caller));
+            count += file.schedules().values().stream().mapToInt(Map::size).sum();
+        }
+        return new DefinitionsPlan(changes, count - changes.size());
+    }
+
+    private List<Change> scheduleChanges(Map<String, Map<String, Object>> byQueue, List<Change> others, Caller caller) {
+        var kinds = schedules.planned(others.stream()
+                .filter(change -> change.kind().equals(queues.kind()))
+                .collect(Collectors.toMap(Change::name, Change::settings)));
+        var changes = new ArrayList<Change>();
+        var seen = new HashSet<String>();
+        new TreeMap<>(byQueue).forEach((spelling, section) -> {
+            var queue = RequestInput.normal(spelling);
+            // This covers all schedules of the queue. Readers are excluded, because differences show messages.
+            caller.require(AccessRole.WRITER, queues.kind(), queue);
+            if (section == null || !seen.add(queue)) {
+                throw invalid(queues, queue, "its schedules must be a single object in braces");
+            }
+            changes(kinds.apply(queue), section, Caller.ANYBODY).forEach(change -> changes.add(change.inQueue(queue)));
+        });
+        return changes;
     }
 
     private <S> List<Change> changes(DefinitionKind<S> kind, @Nullable Map<String, Object> section, Caller caller) {
@@ -115,13 +151,13 @@ final class DefinitionsCatalog {
         var differences = new ArrayList<Difference>();
         if (stored == null) {
             settings.forEach((setting, value) -> differences.add(new Difference(setting, null, text(value))));
-            return new Change(Action.CREATE, kind.kind(), name, null, settings, differences);
+            return new Change(Action.CREATE, kind.kind(), null, name, null, settings, differences);
         }
         var before = fields.all(stored.settings());
         fields.differing(resolved, stored.settings())
                 .forEach((setting, value) ->
                         differences.add(new Difference(setting, text(before.get(setting)), text(value))));
-        return new Change(Action.UPDATE, kind.kind(), name, stored.version(), settings, differences);
+        return new Change(Action.UPDATE, kind.kind(), null, name, stored.version(), settings, differences);
     }
 
     private String text(@Nullable Object setting) {

@@ -5,7 +5,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The settings of queues, caches and semaphores, by name. */
+/** The settings of queues, caches, semaphores and schedules, by name. */
 @Schema(name = "Definitions")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record DefinitionsFile(
@@ -16,4 +16,7 @@ record DefinitionsFile(
         Map<String, Object> caches,
 
         @Schema(description = "The settings of each semaphore by its name, as in `PUT /semaphores/{name}`") @Nullable
-        Map<String, Object> semaphores) {}
+        Map<String, Object> semaphores,
+
+        @Schema(description = "The settings of each schedule, by the name of its queue and then by its own") @Nullable
+        Map<String, Map<String, Object>> schedules) {}

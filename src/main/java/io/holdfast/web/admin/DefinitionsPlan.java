@@ -24,19 +24,27 @@ record DefinitionsPlan(
     record Change(
             Action action,
 
-            @Schema(description = "queue, cache or semaphore")
+            @Schema(description = "queue, cache, semaphore or schedule")
             String kind,
+
+            @Schema(description = "The queue of a schedule") @Nullable
+            String queue,
 
             String name,
 
-            @Schema(description = "The version of an existing queue or cache, for `If-Match`") @Nullable
+            @Schema(description = "The version of an existing queue, cache or schedule, for `If-Match`") @Nullable
             String version,
 
             @Schema(description = "The body of the `PUT` that makes the change")
             Map<String, Object> settings,
 
             @Schema(description = "For a new resource, the settings that are not defaults")
-            List<Difference> differences) {}
+            List<Difference> differences) {
+
+        Change inQueue(String owner) {
+            return new Change(action, kind, owner, name, version, settings, differences);
+        }
+    }
 
     @Schema(name = "SettingDifference")
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -53,13 +53,24 @@ class QueueModelTest {
         });
     }
 
+    @Test
+    void schedulesMatchTheReferenceModel() {
+        Seeds.count(30).thorough(200).soak(200_000).forEach(seed -> {
+            var random = new SeededRandom(seed);
+            var paging = seed % 2 == 0 ? BacklogPaging.Size.USUAL : new BacklogPaging.Size(0, 1);
+            CommandShrinker.run(
+                    ScheduleMoves.mix(random, GroupMoves.draw(random, MOVES)),
+                    moves -> QueueRun.play(moves, paging));
+        });
+    }
+
     private static void play(long seed, BacklogPaging.Size paging) {
         CommandShrinker.run(QueueMove.draw(new SeededRandom(seed), MOVES), moves -> QueueRun.play(moves, paging));
     }
 
     @Test
     void generatorCoversEveryOperationType() {
-        var kinds = GroupMoves.draw(new SeededRandom(1), 2_000).stream()
+        var kinds = ScheduleMoves.mix(new SeededRandom(1), GroupMoves.draw(new SeededRandom(1), 2_000)).stream()
                 .map(Object::getClass)
                 .collect(Collectors.toSet());
         var all = Arrays.stream(QueueMove.class.getPermittedSubclasses()).collect(Collectors.toSet());

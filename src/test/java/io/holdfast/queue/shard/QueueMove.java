@@ -28,6 +28,9 @@ sealed interface QueueMove {
             Shard shard, int births, boolean newer, QueueSettings settings, int level)
             implements QueueMove {}
 
+    /** See {@link ScheduleMoves#command}. */
+    record ScheduleMove(long seed) implements QueueMove {}
+
     record DropMove(Shard shard, int births) implements QueueMove {}
 
     record SendMove(Shard shard, List<NewMessage> drafts) implements QueueMove {}

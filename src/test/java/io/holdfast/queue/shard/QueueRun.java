@@ -26,6 +26,8 @@ import io.holdfast.queue.QueueResult.Reason;
 import io.holdfast.queue.QueueResult.Refused;
 import io.holdfast.queue.QueueResult.Sent;
 import io.holdfast.queue.QueueResult.SettledAndReceived;
+import io.holdfast.queue.ScheduleCommand;
+import io.holdfast.queue.ScheduleQuery;
 import io.holdfast.queue.Settlement;
 import io.holdfast.queue.Shard;
 import io.holdfast.queue.shard.QueuePrimitive;
@@ -46,6 +48,8 @@ import org.jspecify.annotations.Nullable;
 final class QueueRun {
 
     private final TreeMap<Shard, NaiveShard> naive = new TreeMap<>();
+    private final NaiveSchedules schedules = new NaiveSchedules(naive);
+    private final ScheduleMoves scheduleMoves = new ScheduleMoves();
     private final QueueInvariants invariants = new QueueInvariants();
     private final Map<Shard, List<MessageLease>> leases = new LinkedHashMap<>();
     private final Map<Shard, List<Long>> numbers = new LinkedHashMap<>();
@@ -78,6 +82,11 @@ final class QueueRun {
             case QueueMove.PublishMove(var command) -> {
                 passTime();
                 publish(command);
+                QueueMove.SHARDS.forEach(this::compareViews);
+            }
+            case QueueMove.ScheduleMove drawn -> {
+                passTime();
+                schedule(scheduleMoves.command(drawn, schedules.rows(), now));
                 QueueMove.SHARDS.forEach(this::compareViews);
             }
             case QueueMove.Reload _ -> {
@@ -134,7 +143,7 @@ final class QueueRun {
                                 .mapToObj(each -> new QueueCommand.MessageNumber(number(shard, each)))
                                 .toList());
             case QueueMove.CancelRedriveMove stop -> new QueueCommand.CancelRedrive(stop.shard(), stop.task());
-            case QueueMove.Pass _, QueueMove.PublishMove _, QueueMove.Reload _ ->
+            case QueueMove.Pass _, QueueMove.PublishMove _, QueueMove.ScheduleMove _, QueueMove.Reload _ ->
                 throw new IllegalArgumentException("no command: " + move);
         };
     }
@@ -237,6 +246,19 @@ final class QueueRun {
         same(events, actual.events(), command);
     }
 
+    private void schedule(ScheduleCommand command) {
+        var at = new Stamp(++sequence, now);
+        var events = new ArrayList<Event>();
+        naive.values().forEach(shard -> shard.begin(at, events));
+        var expected = schedules.apply(sequence, command);
+        naive.values().forEach(NaiveShard::announce);
+        var actual = machine.apply(at, command);
+        same(expected, actual.result(), command);
+        same(events, actual.events(), command);
+        var listed = machine.query(new ScheduleQuery.ListSchedules(null, 100), now);
+        same(new ScheduleQuery.SchedulePage(schedules.rows(), null), listed, command);
+    }
+
     private void remember(QueueCommand command, QueueResult result) {
         switch (result) {
             case Sent sent ->
@@ -284,6 +306,7 @@ final class QueueRun {
 
     private void remove(NaiveShard shard, List<Event> events) {
         naive.remove(shard.shard);
+        schedules.drop(shard.shard);
         events.add(new QueueEvent.ShardDropped(shard.shard, shard.birth, shard.messages.size()));
     }
 

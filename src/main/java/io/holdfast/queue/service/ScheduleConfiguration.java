@@ -1,0 +1,71 @@
+package io.holdfast.queue.service;
+
+import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.NodeChannels;
+import io.holdfast.cluster.NodeRuntime;
+import io.holdfast.concurrent.PeriodicTask;
+import io.holdfast.queue.ScheduleRow;
+import io.holdfast.web.NamedGauges;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** The clock, the trigger and the gauges of schedules. */
+@Configuration(proxyBeanMethods = false)
+class ScheduleConfiguration {
+
+    @Bean
+    ScheduleClock majorityClock(CoordinationGroup coordinationGroup, NodeChannels channels, NodeRuntime runtime) {
+        Supplier<List<String>> voters = () -> coordinationGroup.view().coordination().peers().stream()
+                .map(peer -> peer.member().node())
+                .distinct()
+                .toList();
+        return new MajorityClock(voters, channels.channel(NodeChannels.Channel.CLOCK), runtime.clock());
+    }
+
+    @Bean
+    PeriodicTask scheduleTrigger(ShardRouter shardRouter, ScheduleClock clock) {
+        var trigger = new ScheduleTrigger(shardRouter::groups, clock, Thread::startVirtualThread);
+        return PeriodicTask.selfPaced("schedule-trigger", ScheduleTrigger.PAUSE, trigger::tick);
+    }
+
+    @Bean
+    PeriodicTask scheduleMeters(ShardRouter shardRouter, MeterRegistry meters, NodeRuntime runtime) {
+        var gauges = gauges(meters, runtime.clock());
+        return new PeriodicTask(
+                "schedule-meters",
+                QueueMeters.PAUSE,
+                () -> gauges.update(ScheduleOperations.scan(
+                        shardRouter.groups(), (group, query) -> group.leads() ? group.askLocal(query) : null)));
+    }
+
+    /** @param clock the node's own clock, which also reveals a delay that the clocks of other nodes cause */
+    static NamedGauges<ScheduleRow> gauges(MeterRegistry meters, InstantSource clock) {
+        var gauges = new NamedGauges<ScheduleRow>(meters, "queue");
+        gauges.sum("holdfast.schedules", "Schedules in the shards that this node leads", null, _ -> 1);
+        gauges.sum(
+                "holdfast.schedules.skipping",
+                "Active schedules that have skipped their last two occurrences",
+                null,
+                row -> !row.status().paused() && row.status().history().consecutiveSkips() > 1 ? 1 : 0);
+        gauges.longest(
+                "holdfast.schedule.lateness",
+                "How long the most overdue occurrence has waited",
+                row -> row.status().paused() ? 0 : Math.max(0, clock.millis() - row.status().due()));
+        gauges.sums(
+                "holdfast.schedule.occurrences",
+                "Occurrences of the existing schedules, by outcome",
+                "outcome",
+                Map.of(
+                        "sent", row -> row.status().history().sent(),
+                        "overlap", row -> row.status().history().skips().overlap(),
+                        "missed", row -> row.status().history().skips().missed(),
+                        "queue-full", row -> row.status().history().skips().queueFull(),
+                        "queue-paused", row -> row.status().history().skips().queuePaused()));
+        return gauges;
+    }
+}

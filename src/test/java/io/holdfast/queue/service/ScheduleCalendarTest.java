@@ -1,0 +1,88 @@
+package io.holdfast.queue.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.holdfast.queue.ScheduleCommand.Plan;
+import io.holdfast.queue.ScheduleDefinition;
+import io.holdfast.testing.Concurrent;
+import java.time.OffsetDateTime;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Concurrent
+class ScheduleCalendarTest {
+
+    private static ScheduleCalendar calendar(String cron, String zone) {
+        return new ScheduleCalendar(new ScheduleDefinition.Timing(CronSyntax.normalize(cron), 0, zone));
+    }
+
+    private static long millis(String time) {
+        return OffsetDateTime.parse(time).toInstant().toEpochMilli();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ' 30  2 * * * '   | UTC                 | 2027-01-01T02:30Z      | 2027-01-02T02:30Z
+            */15 * * * * *    | UTC                 | 2027-01-01T00:00:00.5Z | 2027-01-01T00:00:15Z
+            @Daily            | Asia/Kolkata        | 2027-01-01T00:00Z      | 2027-01-02T00:00+05:30
+            0 9 * feb Mon-fri | UTC                 | 2027-01-01T00:00Z      | 2027-02-01T09:00Z
+            0 0 * * 0         | UTC                 | 2027-01-01T00:00Z      | 2027-01-03T00:00Z
+            0 0 * * 7         | UTC                 | 2027-01-01T00:00Z      | 2027-01-03T00:00Z
+            0 0 * * sun-thu   | UTC                 | 2027-01-01T00:00Z      | 2027-01-03T00:00Z
+            0 0 0 ? * MON#2   | UTC                 | 2027-01-01T00:00Z      | 2027-01-11T00:00Z
+            0 0 l * *         | UTC                 | 2027-02-01T00:00Z      | 2027-02-28T00:00Z
+            0 0 29 2 *        | UTC                 | 2027-01-01T00:00Z      | 2028-02-29T00:00Z
+            30 2 * * *        | Europe/Berlin       | 2027-03-27T12:00Z      | 2027-03-28T03:30+02:00
+            30 2 * * *        | Europe/Berlin       | 2027-03-28T03:10+02:00 | 2027-03-28T03:30+02:00
+            30 2,3 * * *      | Europe/Berlin       | 2027-03-28T03:30+02:00 | 2027-03-29T02:30+02:00
+            30 2 * * *        | Europe/Berlin       | 2027-10-30T12:00Z      | 2027-10-31T02:30+02:00
+            30 2 * * *        | Europe/Berlin       | 2027-10-31T02:10+01:00 | 2027-11-01T02:30+01:00
+            30 * * * *        | Europe/Berlin       | 2027-10-31T02:30+02:00 | 2027-10-31T02:30+01:00
+            @hourly           | Europe/Berlin       | 2027-10-31T02:00+02:00 | 2027-10-31T02:00+01:00
+            @hourly           | Europe/Berlin       | 2027-03-28T01:00+01:00 | 2027-03-28T03:00+02:00
+            20,40 2 * * *     | Australia/Lord_Howe | 2027-10-03T01:00+10:30 | 2027-10-03T02:40+11:00
+            20,40 2 * * *     | Australia/Lord_Howe | 2027-10-03T02:40+11:00 | 2027-10-03T02:50+11:00
+            """)
+    void nextOccurrenceFollowsTheExpressionAndTheZone(String cron, String zone, String after, String expected) {
+        var calendar = calendar(cron, zone);
+
+        assertThat(calendar.after(millis(after))).isEqualTo(millis(expected));
+        assertThat(calendar.after(millis(expected) - 1)).isEqualTo(millis(expected));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0 0 13 * FRI          | ambiguous
+            0 0 */2 * 1           | ambiguous
+            0 0 * * */2           | ambiguous
+            0 0 30 2 *            | never matches
+            */90 * * * *          | use "every"
+            */0 * * * *           | 1 or higher
+            0 24 * * *            | 24
+            0 0 * * 8             | 8
+            ' '                   | five fields
+            0 0 12 * * ? 2027     | five fields
+            0 12 * * ? *          | ?
+            CRON_TZ=UTC 0 0 * * * | "zone"
+            @reboot               | @daily
+            """)
+    void ambiguousOrImpossibleExpressionIsRejected(String cron, String cause) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> CronSyntax.normalize(cron))
+                .withMessageContaining(cause);
+    }
+
+    @Test
+    void periodAndEquivalentExpressionHaveEqualPlans() {
+        var every = new ScheduleCalendar(new ScheduleDefinition.Timing(null, 10_000, "UTC"));
+        var cron = calendar("*/10 * * * * *", "UTC");
+
+        assertThat(every.plan(10_000, 42_000, 2_000)).isEqualTo(new Plan(3, 30_000, 40_000, 50_000, 42_500));
+        assertThat(every.plan(10_000, 42_001, 2_000)).isEqualTo(new Plan(4, 40_000, 0, 50_000, 0));
+        for (long now = 10_001; now < 90_000; now += 333) {
+            assertThat(cron.plan(10_001, now, 5_000)).isEqualTo(every.plan(10_001, now, 5_000));
+        }
+    }
+}
