@@ -154,6 +154,9 @@ public final class ScheduleOperations {
             throw new FeatureMissingException("schedules are accepted once every node runs this version");
         }
         ScheduleProblems.requireSupport(settings);
+        if (definition.message().hasPriorityInGroup() && settings.hasOrderedGroups()) {
+            throw ProblemException.badRequest(QueueSettings.ORDERED_GROUPS);
+        }
     }
 
     public ScheduleChanged define(

@@ -153,6 +153,7 @@ final class ScheduleCommands {
         if (overlaps(row)) {
             return row.withProgress(plan.next(), 0, null, history.withSkips(SkipReason.OVERLAP, 1, plan.occurrence()));
         }
+        var blocked = SkipReason.QUEUE_FULL;
         if (message != null) {
             var sender = sender(row);
             var acceptance = sender.check(step, number, message, null);
@@ -160,8 +161,10 @@ final class ScheduleCommands {
                 sender.commit(step, message, acceptance);
                 return row.withProgress(plan.next(), 0, null, history.withSent(number, plan.occurrence()));
             }
+            if (acceptance.fate() == SendOutcome.PAUSED || acceptance.fate() == SendOutcome.GROUP_PAUSED) {
+                blocked = SkipReason.QUEUE_PAUSED;
+            }
         }
-        var blocked = shardOf(row).sendPause.active() ? SkipReason.QUEUE_PAUSED : SkipReason.QUEUE_FULL;
         return row.withProgress(plan.occurrence(), plan.retryAt(), blocked, history);
     }
 

@@ -194,14 +194,15 @@ final class NaiveSchedules {
         }
         assertThat(entry.instants).as("earlier occurrences").allMatch(instant -> instant < plan.occurrence());
         var shard = shards.get(firing.id().shard());
+        var fate = firing.message() == null ? SendOutcome.QUEUE_FULL : shard.check(number, firing.message()).fate();
         if (overlaps(firing.id())) {
             entry.add(SkipReason.OVERLAP, plan.occurrence());
-        } else if (firing.message() != null && shard.check(number, firing.message()).fate() == SendOutcome.SENT) {
+        } else if (fate == SendOutcome.SENT) {
             entry.message = shard.accept(number, firing.message()).message();
             entry.messageAt = plan.occurrence();
             entry.add(null, plan.occurrence());
         } else {
-            entry.blocked = shard.sendingPaused ? SkipReason.QUEUE_PAUSED : SkipReason.QUEUE_FULL;
+            entry.blocked = fate.name().endsWith("PAUSED") ? SkipReason.QUEUE_PAUSED : SkipReason.QUEUE_FULL;
             entry.due = plan.occurrence();
             entry.retryAt = plan.retryAt();
         }
