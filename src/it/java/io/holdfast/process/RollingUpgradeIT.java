@@ -62,6 +62,7 @@ class RollingUpgradeIT {
                 });
                 load.awaitWritesThroughAllNodes(WRITES_BETWEEN, TIMEOUT);
                 assertNewNamesAreAccepted(cluster, api, node);
+                useDeliveryLimits(cluster, api, node);
                 assertFullChecksMatch(api, node);
             }
             var gap = load.longestGap(from, System.nanoTime()).length();
@@ -70,7 +71,30 @@ class RollingUpgradeIT {
             System.out.printf("upgrade: %s%n", load);
             GAP.check(gap);
             assertThat(load.failures().keySet()).noneMatch(failure -> failure.contains("this version"));
+            api.post("n1", "/queues/limited-n1-n1/pause", Map.of("group", "a"));
+            assertThat(api.get("n2", "/queues/limited-n1-n1/groups?paused=true").findValuesAsString("group"))
+                    .containsExactly("a");
             api.awaitMatching("n1");
+        }
+    }
+
+    /** The rules for these requests depend on the feature level, and their results pass between the versions. */
+    private static void useDeliveryLimits(ProcessCluster cluster, RetryingClient api, String upgraded) {
+        for (var node : cluster.names()) {
+            var name = "limited-" + upgraded + "-" + node;
+            var queue = "/queues/" + name;
+            for (int count = 2; count > 0; count--) {
+                var rate = Map.of("count", count, "per", "1h");
+                api.put(node, queue, Map.of("topic", name, "whenFull", "skip", "bytesMax", 250, "groupRate", rate));
+                for (int i = 0; i < 2; i++) {
+                    api.post(node, "/topics/" + name + "/messages?group=a", Map.of("text", "x".repeat(70)));
+                }
+                if (count == 2) {
+                    api.post(node, queue + "/receive", Map.of());
+                }
+            }
+            assertThat(api.get(node, queue + "/stats").at("/counts/skipped").asInt()).isPositive();
+            assertThat(api.get(node, queue + "/groups").findValuesAsString("group")).containsExactly("a");
         }
     }
 

@@ -1,5 +1,7 @@
 package io.holdfast.queue.shard;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.function.IntConsumer;
 import static io.holdfast.queue.SettingsVariant.settings;
 import static io.holdfast.queue.shard.QueueFixture.JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -123,7 +125,37 @@ class DeliveryLimitsTest {
         queue.configure(settings().rate(DeliveryRate.of(100, 1_000)).build());
 
         assertThat(queue.happened()).hasAtLeastOneElementOfType(QueueEvent.Available.class);
-        assertThat(queue.receive(100)).hasSize(10);
+        assertThat(queue.receive(100)).as("the new burst, less the deliveries just made").hasSize(10 - 3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, false, 50, 0", "7, true, 50, 0", "7, false, 30, 10", "7, true, 30, 10", "6, true, 50, 40"})
+    void loweredRateKeepsTheUsedAllowance(int level, boolean ofGroup, int used, int left) {
+        long day = 86_400_000;
+        IntConsumer limitTo = count -> {
+            var rate = new DeliveryRate(count, day, count);
+            var limited = ofGroup ? settings().groupRate(rate) : settings().rate(rate);
+            queue.configure(limited.concurrency(100).build(), level);
+        };
+        limitTo.accept(50);
+        send(200, _ -> "a");
+        queue.receive(used).forEach(queue::ack);
+
+        limitTo.accept(40);
+        queue.reload();
+
+        assertThat(queue.receive(100)).hasSize(left);
+        queue.pass(day / 40);
+        assertThat(queue.receive(100)).hasSize(1);
+    }
+
+    @Test
+    void extremeRatesConvertWithoutOverflow() {
+        var slow = new DeliveryRate(1, QueueLimits.RATE_PERIOD_MILLIS_MAX, QueueLimits.RATE_COUNT_MAX);
+        var faster = new DeliveryRate(2, slow.perMillis(), slow.burst());
+        long schedule = (slow.burst() - 5) * slow.perMillis() * DeliveryRate.MICROS_PER_MILLI;
+
+        assertThat(faster.allowance(faster.carryOver(slow, schedule, 0), 0)).isEqualTo(5);
     }
 
     @ParameterizedTest

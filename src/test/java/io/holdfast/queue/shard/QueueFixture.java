@@ -118,7 +118,11 @@ final class QueueFixture {
 
     /** Also switches to the rules of the current feature level. */
     void configure(QueueSettings settings) {
-        ask(new Configure(JOBS, 1, ++version, settings, FeatureBound.CURRENT));
+        configure(settings, FeatureBound.CURRENT);
+    }
+
+    void configure(QueueSettings settings, int level) {
+        ask(new Configure(JOBS, 1, ++version, settings, level));
     }
 
     /** Replaces the machine by one that is loaded from its snapshot. */

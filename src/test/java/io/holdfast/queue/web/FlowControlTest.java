@@ -47,6 +47,7 @@ class FlowControlTest {
             {'rate':{'count':1,'burst':0}}             | rate.burst
             {'groupRate':{'count':1,'per':'0s'}}       | groupRate.per
             {'groupRate':{'count':1,'per':'25h'}}      | groupRate.per
+            {'groupMessagesMax':0}                     | groupMessagesMax
             {'groupConcurrency':0}                     | groupConcurrency
             {'groupConcurrency':2,'onFailure':'block'} | unordered
             {'session':'x'}                            | session
