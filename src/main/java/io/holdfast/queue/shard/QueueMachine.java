@@ -169,9 +169,9 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
             case Reschedule reschedule -> reschedule(step, shard, reschedule);
             case Purge purge -> new ShardMaintenance(shard, lifecycle).purge(step, purge);
             case Pause pause -> new ShardMaintenance(shard, lifecycle).pause(step, pause);
-            case Redrive redrive -> redrive(step, shard, redrive);
+            case Redrive redrive -> new ShardMaintenance(shard, lifecycle).startRedrive(step, redrive);
             case QueueCommand.RedriveMessages listed -> new ShardMaintenance(shard, lifecycle).redrive(step, listed);
-            case CancelRedrive cancel -> cancelRedrive(step, shard, cancel.task());
+            case CancelRedrive cancel -> new ShardMaintenance(shard, lifecycle).cancelRedrive(step, cancel.task());
             case Configure _, Drop _ ->
                 throw new IllegalStateException("shard creation and removal are not handled here");
         };
@@ -248,24 +248,6 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
         return new QueueResult.Rescheduled();
     }
 
-    private static QueueResult redrive(QueueStepContext step, ShardState shard, Redrive command) {
-        if (shard.redrive == null) {
-            new ShardMaintenance(shard, new MessageLifecycle(shard)).begin(step, command);
-        } else if (!shard.redrive.name.equals(command.task())) {
-            return new Refused(Reason.REDRIVE_BUSY);
-        }
-        return new QueueResult.Redriving(command.task());
-    }
-
-    private static QueueResult cancelRedrive(QueueStepContext step, ShardState shard, String name) {
-        var task = shard.redrive;
-        if (task == null || !task.name.equals(name)) {
-            return new Refused(Reason.NO_REDRIVE);
-        }
-        new ShardMaintenance(shard, new MessageLifecycle(shard)).end(step, task, true);
-        return new QueueResult.RedriveCancelled((int) task.redriven);
-    }
-
     /**
      * Runs the maintenance of all shards that are due. They share the limit of one step, so that a busy shard does not
      * delay the others.
@@ -297,29 +279,7 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
         if (asked instanceof QueueQuery.ListShards roll) {
             return roll(roll);
         }
-        var shard = shards.get(asked.shard());
-        if (shard == null) {
-            return switch (asked) {
-                case QueueQuery.OfShard _ -> ShardQueries.nothing();
-                case QueueQuery.Holders _ -> new QueueQueryResult.HolderCounts(List.of());
-                case QueueQuery.CheckAvailability _ -> new QueueQueryResult.Availability(false, 0, 0);
-                case QueueQuery.ListShards _ -> throw new IllegalStateException("answered before");
-                case QueueQuery.Groups _ -> new QueueQueryResult.GroupViews(List.of(), "");
-                case QueueQuery.OldestBlocked _ -> new QueueQueryResult.BlockedAge(0, "");
-                case QueueQuery.OfMessage _, QueueQuery.Peek _ -> new QueueQueryResult.Messages(List.of(), 0);
-            };
-        }
-        var views = new ShardQueries(shard, new MessageLifecycle(shard), nowMillis);
-        return switch (asked) {
-            case QueueQuery.OfShard _ -> views.shard();
-            case QueueQuery.Holders _ -> views.holders();
-            case QueueQuery.OfMessage one -> views.message(one.message());
-            case QueueQuery.Peek peek -> views.peek(peek);
-            case QueueQuery.Groups groups -> new GroupQueries(shard, nowMillis).page(groups);
-            case QueueQuery.OldestBlocked page -> new GroupQueries(shard, nowMillis).oldestBlocked(page.after());
-            case QueueQuery.CheckAvailability _ -> new DeliveryOutlook(shard, nowMillis).availability();
-            case QueueQuery.ListShards _ -> throw new IllegalStateException("answered before");
-        };
+        return ShardQueries.answer(shards.get(asked.shard()), asked, nowMillis);
     }
 
     private QueueQueryResult.ShardPage roll(QueueQuery.ListShards roll) {

@@ -1,5 +1,7 @@
 package io.holdfast.queue.shard;
 
+import io.holdfast.queue.QueueResult.Reason;
+import io.holdfast.queue.QueueResult.Refused;
 import java.util.ArrayList;
 import java.util.Collections;
 import io.holdfast.queue.MessageState;
@@ -101,7 +103,7 @@ final class ShardMaintenance {
                 pauses.sending(group).after(command, Directions.SENDING, step.millis()),
                 pauses.receiving(group).after(command, Directions.RECEIVING, step.millis()));
         if (!pauses.hasPlaceFor(pause)) {
-            return new QueueResult.Refused(QueueResult.Reason.PAUSED_GROUPS_MAX);
+            return new Refused(Reason.PAUSED_GROUPS_MAX);
         }
         pauses.put(pause);
         state.refresh(state.groups.find(group));
@@ -114,7 +116,25 @@ final class ShardMaintenance {
         step.emit(new QueueEvent.Paused(state.shard, sending.active(), receiving.active()));
     }
 
-    void begin(QueueStepContext step, QueueCommand.Redrive command) {
+    QueueResult startRedrive(QueueStepContext step, QueueCommand.Redrive command) {
+        if (state.redrive == null) {
+            begin(step, command);
+        } else if (!state.redrive.name.equals(command.task())) {
+            return new Refused(Reason.REDRIVE_BUSY);
+        }
+        return new QueueResult.Redriving(command.task());
+    }
+
+    QueueResult cancelRedrive(QueueStepContext step, String name) {
+        var task = state.redrive;
+        if (task == null || !task.name.equals(name)) {
+            return new Refused(Reason.NO_REDRIVE);
+        }
+        end(step, task, true);
+        return new QueueResult.RedriveCancelled((int) task.redriven);
+    }
+
+    private void begin(QueueStepContext step, QueueCommand.Redrive command) {
         var task = new RedriveTask(command, state.dead.size(), state.deaths);
         task.next = state.dead.first();
         task.nextMillis = step.millis() + task.firstPauseMillis(state.shard.number());
@@ -122,7 +142,7 @@ final class ShardMaintenance {
         step.emit(new QueueEvent.RedriveBegun(state.shard, task.name, task.total));
     }
 
-    void end(QueueStepContext step, RedriveTask task, boolean cancelled) {
+    private void end(QueueStepContext step, RedriveTask task, boolean cancelled) {
         state.redrive = null;
         if (state.follows(REVISED_RULES)) {
             state.lastRedrive = new QueueQueryResult.EndedRedrive(task.view(), cancelled);

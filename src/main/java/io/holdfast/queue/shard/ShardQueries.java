@@ -1,5 +1,7 @@
 package io.holdfast.queue.shard;
 
+import org.jspecify.annotations.Nullable;
+import io.holdfast.queue.QueueQueryResult;
 import java.util.TreeMap;
 import io.holdfast.queue.QueueQueryResult.HolderCounts;
 import io.holdfast.queue.QueueQueryResult.HolderCount;
@@ -23,19 +25,45 @@ final class ShardQueries {
     private final long now;
     private final DeliveryOutlook outlook;
 
-    ShardQueries(ShardState state, MessageLifecycle lifecycle, long now) {
+    private ShardQueries(ShardState state, MessageLifecycle lifecycle, long now) {
         this.state = state;
         this.lifecycle = lifecycle;
         this.now = now;
         this.outlook = new DeliveryOutlook(state, now);
     }
 
-    static ShardView nothing() {
+    /** @param shard null if the data group has no such shard */
+    static QueueQueryResult answer(@Nullable ShardState shard, QueueQuery<?> asked, long nowMillis) {
+        if (shard == null) {
+            return switch (asked) {
+                case QueueQuery.OfShard _ -> nothing();
+                case QueueQuery.Holders _ -> new QueueQueryResult.HolderCounts(List.of());
+                case QueueQuery.CheckAvailability _ -> new QueueQueryResult.Availability(false, 0, 0);
+                case QueueQuery.ListShards _ -> throw new IllegalStateException("answered before");
+                case QueueQuery.Groups _ -> new QueueQueryResult.GroupViews(List.of(), "");
+                case QueueQuery.OldestBlocked _ -> new QueueQueryResult.BlockedAge(0, "");
+                case QueueQuery.OfMessage _, QueueQuery.Peek _ -> new QueueQueryResult.Messages(List.of(), 0);
+            };
+        }
+        var views = new ShardQueries(shard, new MessageLifecycle(shard), nowMillis);
+        return switch (asked) {
+            case QueueQuery.OfShard _ -> views.shard();
+            case QueueQuery.Holders _ -> views.holders();
+            case QueueQuery.OfMessage one -> views.message(one.message());
+            case QueueQuery.Peek peek -> views.peek(peek);
+            case QueueQuery.Groups groups -> new GroupQueries(shard, nowMillis).page(groups);
+            case QueueQuery.OldestBlocked page -> new GroupQueries(shard, nowMillis).oldestBlocked(page.after());
+            case QueueQuery.CheckAvailability _ -> new DeliveryOutlook(shard, nowMillis).availability();
+            case QueueQuery.ListShards _ -> throw new IllegalStateException("answered before");
+        };
+    }
+
+    private static ShardView nothing() {
         var counts = new ShardCounters().counts();
         return new ShardView(false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, false, 0, null, counts, null, null, false, 0);
     }
 
-    ShardView shard() {
+    private ShardView shard() {
         int oldest = state.inFlight.first();
         var redrive = state.redrive;
         Counts counts = state.shardCounters.counts();
@@ -84,7 +112,7 @@ final class ShardQueries {
         return state.messages() >= state.messagesMax() || state.bytes >= state.bytesMax() || state.refusedBytes > 0;
     }
 
-    HolderCounts holders() {
+    private HolderCounts holders() {
         var counts = new TreeMap<String, Integer>();
         int row = state.inFlight.first();
         for (int looked = 0; row != MessageSlab.NONE && looked < QueueLimits.SCAN_MAX; looked++) {
@@ -96,7 +124,7 @@ final class ShardQueries {
                 .toList());
     }
 
-    Messages message(long number) {
+    private Messages message(long number) {
         int row = state.index.find(number);
         if (row != MessageSlab.NONE) {
             return new Messages(List.of(view(row, true)), 0);
@@ -105,7 +133,7 @@ final class ShardQueries {
         return new Messages(paged == null ? List.of() : List.of(view(paged, true)), 0);
     }
 
-    Messages peek(QueueQuery.Peek peek) {
+    private Messages peek(QueueQuery.Peek peek) {
         var views = new ArrayList<MessageView>();
         var paged = new ArrayDeque<BacklogPaging.Paged>();
         boolean morePaged = peek.group() == null && (peek.state() == null || peek.state() == MessageState.READY);
