@@ -539,9 +539,114 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, holdfast_cluster: c, queue: jobs}
             exp_annotations:
-              summary: A message in queue jobs of c has waited 23m 0s behind others of its group
+              summary: A message in queue jobs of c has waited 23m 0s in a blocked or throttled group
               runbook: docs/operate/alerts.md#holdfastmessagegroupstuck
       - {eval_time: 29m, alertname: HoldfastMessageGroupStuck, exp_alerts: []}
+
+  - name: a queue fills up and is drained
+    interval: 1m
+    input_series:
+      - series: holdfast_queue_used_ratio{holdfast_cluster="c", node="n1", queue="jobs"}
+        values: 0.5x4 0.9x4 1x4 0x5
+    alert_rule_test:
+      - {eval_time: 6m, alertname: HoldfastQueueAlmostFull, exp_alerts: []}
+      - eval_time: 8m
+        alertname: HoldfastQueueAlmostFull
+        exp_alerts:
+          - exp_labels: {severity: warning, holdfast_cluster: c, queue: jobs}
+            exp_annotations:
+              summary: Queue jobs of c is 90% full
+              runbook: docs/operate/alerts.md#holdfastqueuealmostfull
+      - {eval_time: 8m, alertname: HoldfastQueueFull, exp_alerts: []}
+      - {eval_time: 11m, alertname: HoldfastQueueAlmostFull, exp_alerts: []}
+      - eval_time: 11m
+        alertname: HoldfastQueueFull
+        exp_alerts:
+          - exp_labels: {severity: warning, holdfast_cluster: c, queue: jobs}
+            exp_annotations:
+              summary: Queue jobs of c is full
+              runbook: docs/operate/alerts.md#holdfastqueuefull
+      - {eval_time: 18m, alertname: HoldfastQueueFull, exp_alerts: []}
+
+  - name: new skips count, also in a new series, but old ones and a leader change do not
+    interval: 1m
+    input_series:
+      - series: holdfast_queues{holdfast_cluster="c", node="n1"}
+        values: 3x40
+      - series: holdfast_queue_operations{holdfast_cluster="c", node="n1", queue="jobs", kind="skipped"}
+        values: 5x12 stale
+      - series: holdfast_queue_operations{holdfast_cluster="c", node="n2", queue="jobs", kind="skipped"}
+        values: _x12 5x7 9x20
+      - series: holdfast_queue_operations{holdfast_cluster="c", node="n1", queue="mail", kind="skipped"}
+        values: _x20 2x20
+      - series: holdfast_queue_operations{holdfast_cluster="c", node="n1", queue="(temporary)", kind="skipped"}
+        values: 0+1x40
+    alert_rule_test:
+      - {eval_time: 5m, alertname: HoldfastPublicationsSkipped, exp_alerts: []}
+      - {eval_time: 15m, alertname: HoldfastPublicationsSkipped, exp_alerts: []}
+      - eval_time: 21m
+        alertname: HoldfastPublicationsSkipped
+        exp_alerts:
+          - exp_labels: {severity: warning, holdfast_cluster: c, queue: jobs}
+            exp_annotations:
+              summary: Queue jobs of c has missed publications
+              runbook: docs/operate/alerts.md#holdfastpublicationsskipped
+          - exp_labels: {severity: warning, holdfast_cluster: c, queue: mail}
+            exp_annotations:
+              summary: Queue mail of c has missed publications
+              runbook: docs/operate/alerts.md#holdfastpublicationsskipped
+      - {eval_time: 32m, alertname: HoldfastPublicationsSkipped, exp_alerts: []}
+
+  - name: the first unmatched publication counts, and so does a later one
+    interval: 1m
+    input_series:
+      - series: holdfast_queues{holdfast_cluster="c", node="n1"}
+        values: 3x40
+      - series: holdfast_topic_unmatched_total{holdfast_cluster="c", node="n1", topic="orders"}
+        values: _x15 1x14 2x10
+    alert_rule_test:
+      - eval_time: 16m
+        alertname: HoldfastPublicationsUnmatched
+        exp_alerts:
+          - exp_labels: {severity: warning, holdfast_cluster: c, topic: orders}
+            exp_annotations:
+              summary: Publications to topic orders of c have matched no subscription
+              runbook: docs/operate/alerts.md#holdfastpublicationsunmatched
+      - {eval_time: 28m, alertname: HoldfastPublicationsUnmatched, exp_alerts: []}
+      - eval_time: 31m
+        alertname: HoldfastPublicationsUnmatched
+        exp_alerts:
+          - exp_labels: {severity: warning, holdfast_cluster: c, topic: orders}
+            exp_annotations:
+              summary: Publications to topic orders of c have matched no subscription
+              runbook: docs/operate/alerts.md#holdfastpublicationsunmatched
+
+  - name: a schedule is late, then skips, and recovers
+    interval: 1m
+    input_series:
+      - series: holdfast_schedule_lateness_seconds{holdfast_cluster="c", node="n1", queue="jobs"}
+        values: 0+60x10 0x25
+      - series: holdfast_schedules_skipping{holdfast_cluster="c", node="n1", queue="jobs"}
+        values: 0x10 1x19 0x5
+    alert_rule_test:
+      - {eval_time: 6m, alertname: HoldfastScheduleLate, exp_alerts: []}
+      - eval_time: 8m
+        alertname: HoldfastScheduleLate
+        exp_alerts:
+          - exp_labels: {severity: warning, holdfast_cluster: c, queue: jobs}
+            exp_annotations:
+              summary: A schedule of queue jobs of c is 8m 0s late
+              runbook: docs/operate/alerts.md#holdfastschedulelate
+      - {eval_time: 14m, alertname: HoldfastScheduleLate, exp_alerts: []}
+      - {eval_time: 25m, alertname: HoldfastScheduleSkipping, exp_alerts: []}
+      - eval_time: 27m
+        alertname: HoldfastScheduleSkipping
+        exp_alerts:
+          - exp_labels: {severity: warning, holdfast_cluster: c, queue: jobs}
+            exp_annotations:
+              summary: A schedule of queue jobs of c has skipped several occurrences in a row
+              runbook: docs/operate/alerts.md#holdfastscheduleskipping
+      - {eval_time: 34m, alertname: HoldfastScheduleSkipping, exp_alerts: []}
 
   - name: a certificate nears its end, expires and is renewed
     interval: 1m

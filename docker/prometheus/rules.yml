@@ -209,15 +209,82 @@ groups:
           summary: Queue {{ $labels.queue }} of {{ $labels.holdfast_cluster }} has dead letters
           runbook: docs/operate/alerts.md#holdfastdeadletters
 
+      # A throttled group alternates between both ages. The window spans what is too short for the backlog alert.
       - alert: HoldfastMessageGroupStuck
-        expr: max by (holdfast_cluster, queue) (max_over_time(holdfast_queue_oldest_blocked_seconds[2m])) > 900
+        expr: max by (holdfast_cluster, queue) (max_over_time(holdfast_queue_oldest_blocked_seconds[3m])) > 900
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: >-
             A message in queue {{ $labels.queue }} of {{ $labels.holdfast_cluster }}
-            has waited {{ $value | humanizeDuration }} behind others of its group
+            has waited {{ $value | humanizeDuration }} in a blocked or throttled group
           runbook: docs/operate/alerts.md#holdfastmessagegroupstuck
+
+      - alert: HoldfastQueueAlmostFull
+        expr: max by (holdfast_cluster, queue) (max_over_time(holdfast_queue_used_ratio[1m])) >= 0.8 < 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            Queue {{ $labels.queue }} of {{ $labels.holdfast_cluster }}
+            is {{ $value | humanizePercentage }} full
+          runbook: docs/operate/alerts.md#holdfastqueuealmostfull
+
+      - alert: HoldfastQueueFull
+        expr: max by (holdfast_cluster, queue) (max_over_time(holdfast_queue_used_ratio[2m])) >= 1
+        labels: {severity: warning}
+        annotations:
+          summary: Queue {{ $labels.queue }} of {{ $labels.holdfast_cluster }} is full
+          runbook: docs/operate/alerts.md#holdfastqueuefull
+
+      # A subscription has one shard, so any leader reports its total. Sums of queues change with their members.
+      - record: holdfast:queue_skipped:max
+        expr: >-
+          max by (holdfast_cluster, queue) (max_over_time(
+          holdfast_queue_operations{kind="skipped", queue!="(others)", queue!="(temporary)"}[2m]))
+
+      # In both rules, the second part covers a series that starts above zero in a cluster that was already scraped.
+      - alert: HoldfastPublicationsSkipped
+        expr: >-
+          holdfast:queue_skipped:max > min_over_time(holdfast:queue_skipped:max[10m])
+          or (holdfast:queue_skipped:max > 0 unless holdfast:queue_skipped:max offset 10m
+          and on (holdfast_cluster) holdfast_queues offset 10m)
+        labels: {severity: warning}
+        annotations:
+          summary: Queue {{ $labels.queue }} of {{ $labels.holdfast_cluster }} has missed publications
+          runbook: docs/operate/alerts.md#holdfastpublicationsskipped
+
+      - alert: HoldfastPublicationsUnmatched
+        expr: >-
+          sum by (holdfast_cluster, topic) (increase(holdfast_topic_unmatched_total[10m]) > 0
+          or (holdfast_topic_unmatched_total > 0 unless holdfast_topic_unmatched_total offset 10m
+          and on (holdfast_cluster) holdfast_queues offset 10m))
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            Publications to topic {{ $labels.topic }} of {{ $labels.holdfast_cluster }}
+            have matched no subscription
+          runbook: docs/operate/alerts.md#holdfastpublicationsunmatched
+
+      - alert: HoldfastScheduleLate
+        expr: max by (holdfast_cluster, queue) (max_over_time(holdfast_schedule_lateness_seconds[2m])) > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            A schedule of queue {{ $labels.queue }} of {{ $labels.holdfast_cluster }}
+            is {{ $value | humanizeDuration }} late
+          runbook: docs/operate/alerts.md#holdfastschedulelate
+
+      - alert: HoldfastScheduleSkipping
+        expr: max by (holdfast_cluster, queue) (max_over_time(holdfast_schedules_skipping[2m])) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            A schedule of queue {{ $labels.queue }} of {{ $labels.holdfast_cluster }}
+            has skipped several occurrences in a row
+          runbook: docs/operate/alerts.md#holdfastscheduleskipping
 
   - name: holdfast-caches
     rules:
@@ -241,7 +308,9 @@ groups:
   - name: holdfast-resources
     rules:
       - alert: HoldfastLimitNear
-        expr: max by (holdfast_cluster, limit) (holdfast_limit_ratio{job="holdfast"}) >= 0.8
+        expr: >-
+          max by (holdfast_cluster, limit)
+          (holdfast_limit_ratio{job="holdfast", limit!~"queue-messages|queue-bytes"}) >= 0.8
         for: 2m
         labels: {severity: warning}
         annotations:
