@@ -38,6 +38,7 @@ final class Bench {
                 case "workers" -> verdict(new WorkerBench(options, System.out).run());
                 case "backlog" -> verdict(new BacklogBench(options, System.out).run());
                 case "growth", "waiters" -> verdict(new GrowthBench(options, System.out).run());
+                case "search" -> verdict(new SearchBench(options, System.out).run());
                 case "holds" -> verdict(new HoldsBench(options, System.out).run());
                 case "cache" -> verdict(new CacheBench(options, System.out).run());
                 case "backup" -> verdict(new BackupBench(options, System.out).run());

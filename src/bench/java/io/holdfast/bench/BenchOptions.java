@@ -59,6 +59,7 @@ final class BenchOptions {
             "growth",
             "backlog",
             "waiters",
+            "search",
             "holds",
             "cache",
             "backup",
@@ -105,6 +106,7 @@ final class BenchOptions {
                                       by default with --warmup 1s --measure 3s --burn-in 3m), waiters (growth of
                                       waiters only), backlog (fill a long queue, restart the nodes, and
                                       drain it), holds (100,000 locks of 10,000 sessions),
+                                      search (search and sort 10,000 queues),
                                       cache (hits, a mix of reads and writes, write latency),
                                       backup (impact of a 1 GB backup on clients, and restore time),
                                       limits (cost of queue limits that are never reached), tenants (receives

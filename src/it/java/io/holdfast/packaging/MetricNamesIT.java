@@ -74,7 +74,9 @@ class MetricNamesIT {
                         .formatted(
                                 grant.path("session").asString(),
                                 grant.path("token").asString()));
-        put("/api/v1/queues/q", "{}");
+        put("/api/v1/queues/q", "{\"topic\":\"t\",\"match\":[\"paid\"]}");
+        put("/api/v1/queues/q/schedules/s", "{\"every\":\"1h\",\"message\":{\"body\":1}}");
+        post("/api/v1/topics/t/messages?subject=viewed", "{}");
         post("/api/v1/queues/q/messages", "{}");
         put("/api/v1/caches/c", "{}");
         for (int polls = 0; polls == 0 || !hasMeasured(); polls++) {
@@ -99,7 +101,9 @@ class MetricNamesIT {
     private static boolean hasMeasured() {
         return Stream.of(
                         "holdfast_queue_messages",
-                        "holdfast_queue_oldest_blocked_seconds",
+                        "holdfast_queue_used_ratio",
+                        "holdfast_schedule_lateness_seconds",
+                        "holdfast_schedules_skipping",
                         "holdfast_cache_entries",
                         "holdfast_cache_wishes_total")
                 .allMatch(
@@ -109,6 +113,13 @@ class MetricNamesIT {
     @AfterAll
     static void down() {
         launcher.run(LONG, "down");
+    }
+
+    @Test
+    void everyMetricOfHoldfastHasAHelpText() throws Exception {
+        assertThat(get("/actuator/prometheus").lines().filter(line -> line.startsWith("# HELP holdfast_")))
+                .isNotEmpty()
+                .allMatch(line -> line.matches("# HELP \\w+ \\S.*"));
     }
 
     @Test

@@ -13,7 +13,11 @@ public interface NodeChannels {
         /** Requires {@link io.holdfast.core.FeatureBound#RECLAMATION}. */
         CAPACITY(-3),
         /** Requires {@link io.holdfast.core.FeatureBound#SCHEDULES}. */
-        CLOCK(-5);
+        CLOCK(-4),
+        /** This and the following channels require {@link io.holdfast.core.FeatureBound#ISOLATION}. */
+        RECEIVE_WAITERS(-5),
+        CONSUMERS(-6),
+        QUEUE_RANKING(-7);
 
         private final byte tag;
 

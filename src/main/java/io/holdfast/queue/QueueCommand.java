@@ -126,6 +126,11 @@ public sealed interface QueueCommand extends MessagingCommand {
                         QueueLimits.VISIBILITY_MILLIS_MIN,
                         QueueLimits.VISIBILITY_MILLIS_MAX);
             }
+            checkConsumer(consumer);
+        }
+
+        /** @throws IllegalArgumentException if the text cannot be the name of a consumer */
+        public static void checkConsumer(String consumer) {
             QueueLimits.checkLength("a consumer's name", consumer.length(), QueueLimits.CONSUMER_LENGTH_MAX);
             Text.check("a consumer's name", consumer);
         }

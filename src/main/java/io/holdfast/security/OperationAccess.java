@@ -51,6 +51,7 @@ final class OperationAccess {
             .row(WRITER, NAMED, "joinGroup", "leaveGroup")
             .kind("queue")
             .row(READER, NAMED, "getQueue", "getQueueStats", "listQueueGroups", "getRedrive", "getQueueHistory")
+            .row(READER, NAMED, "listQueueConsumers")
             .row(READER, LISTED, "listQueues")
             // These return message bodies, so readers must not call them.
             .row(WRITER, NAMED, "peekMessages", "getMessage")

@@ -23,6 +23,7 @@ public final class NamedGauges<V> {
 
     public static final int NAMES_MAX = 100;
     public static final String OTHERS = "(others)";
+    public static final String TEMPORARY = "(temporary)";
 
     private record Series<V>(Tags tags, ToDoubleFunction<List<V>> value) {}
 
@@ -59,6 +60,11 @@ public final class NamedGauges<V> {
         this.nameTag = nameTag;
     }
 
+    /** Whether the tag stands for several resources. */
+    public static boolean isShared(String name) {
+        return name.equals(OTHERS) || name.equals(TEMPORARY);
+    }
+
     /** Adds a gauge whose value is the sum over the parts. */
     public void sum(String meter, String description, @Nullable String unit, ToDoubleFunction<V> part) {
         add(meter, description, unit, List.of(new Series<>(Tags.empty(), sum(part))));
@@ -73,9 +79,13 @@ public final class NamedGauges<V> {
 
     /** Adds a gauge that reports the maximum duration over all parts, in seconds. */
     public void longest(String meter, String description, ToDoubleFunction<V> millis) {
-        ToDoubleFunction<List<V>> longest =
-                parts -> parts.stream().mapToDouble(millis).max().orElse(0) / 1_000;
-        add(meter, description, "seconds", List.of(new Series<>(Tags.empty(), longest)));
+        max(meter, description, "seconds", part -> millis.applyAsDouble(part) / 1_000);
+    }
+
+    /** Adds a gauge that reports the maximum over all parts. */
+    public void max(String meter, String description, @Nullable String unit, ToDoubleFunction<V> part) {
+        ToDoubleFunction<List<V>> max = parts -> parts.stream().mapToDouble(part).max().orElse(0);
+        add(meter, description, unit, List.of(new Series<>(Tags.empty(), max)));
     }
 
     private static <V> ToDoubleFunction<List<V>> sum(ToDoubleFunction<V> part) {
@@ -100,6 +110,11 @@ public final class NamedGauges<V> {
                         .addAll(some);
             }
         });
-        meters.forEach(meter -> meter.update(nameTag, parts));
+        updateTagged(parts);
+    }
+
+    /** Updates all gauges from parts that the caller has grouped under a bounded number of tags. */
+    public void updateTagged(Map<String, List<V>> partsByTag) {
+        meters.forEach(meter -> meter.update(nameTag, partsByTag));
     }
 }

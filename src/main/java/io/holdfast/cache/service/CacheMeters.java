@@ -1,5 +1,7 @@
 package io.holdfast.cache.service;
 
+import java.util.Comparator;
+import io.holdfast.cache.catalog.CacheDefinition;
 import static io.holdfast.cache.catalog.CacheCatalogPrimitive.CACHES;
 
 import io.holdfast.cache.CacheName;
@@ -65,7 +67,9 @@ final class CacheMeters {
         var partitions = new LinkedHashMap<String, List<PartView>>();
         coordinationGroup
                 .readLocal(CACHES, (catalog, _) -> catalog.list("", null, Integer.MAX_VALUE))
-                .forEach(cache -> partitions.put(cache.cache().value(), led(cache.cache())));
+                .stream()
+                .sorted(Comparator.comparingLong(CacheDefinition::birth))
+                .forEachOrdered(cache -> partitions.put(cache.cache().value(), led(cache.cache())));
         gauges.update(partitions);
     }
 

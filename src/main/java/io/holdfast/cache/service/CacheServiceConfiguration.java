@@ -127,7 +127,9 @@ class CacheServiceConfiguration {
         return meters -> {
             new StateMeters(meters, coordinationGroup)
                     .gauge("holdfast.caches", "Caches", CacheCatalogPrimitive.CACHES, CacheCatalogMachine::count);
-            meters.gauge("holdfast.cache.waiters", waiters, WaiterLimit::waiting);
+            Gauge.builder("holdfast.cache.waiters", waiters, WaiterLimit::waiting)
+                    .description("Cache reads that wait on this node")
+                    .register(meters);
             Gauge.builder(
                             "holdfast.cache.views",
                             () -> watches.getObject().all().size())

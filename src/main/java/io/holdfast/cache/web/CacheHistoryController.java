@@ -29,7 +29,7 @@ class CacheHistoryController {
     @GetMapping("/history")
     @Operation(operationId = "getCacheHistory", summary = "Get the history of a cache", description = """
             Returns up to 360 samples of the cache's size, reads and writes in the whole cluster, by default one \
-            every ten seconds. Only the first 100 caches by name are sampled; for others, `series` is empty.""")
+            every ten seconds. Only the 100 oldest caches are sampled; for others, `series` is empty.""")
     HistoryView history(@PathVariable String cache) {
         return history.of(CacheHistorySource.subject(cacheRouter.existing(cache)));
     }

@@ -1,5 +1,7 @@
 package io.holdfast.cache.web;
 
+import io.holdfast.web.NamedGauges;
+import java.util.Comparator;
 import static io.holdfast.cache.catalog.CacheCatalogPrimitive.CACHES;
 
 import io.holdfast.cache.CacheQueryResult.PartView;
@@ -53,12 +55,12 @@ final class CacheHistorySource implements HistorySource {
     @Override
     public void record(SampleRecorder recorder) {
         recorder.total(KIND, SERIES, List.of(), reads(Map.of())); // zeros if there are no caches
-        for (var cache :
-                coordinationGroup.readLocal(CACHES, (catalog, _) -> catalog.list("", null, Integer.MAX_VALUE))) {
+        var caches = coordinationGroup.readLocal(CACHES, (catalog, _) -> catalog.list("", null, Integer.MAX_VALUE));
+        for (var cache : caches.stream().sorted(Comparator.comparingLong(CacheDefinition::birth)).toList()) {
             var partitions = cacheRouter.statsSources(cache.cache()).stream()
                     .map(Part::of)
                     .toList();
-            recorder.resource(subject(cache), SERIES, partitions, reads(readCounters.of(cache.cache())));
+            recorder.resource(subject(cache), SERIES, partitions, reads(readCounters.of(cache.cache())), NamedGauges.NAMES_MAX);
         }
     }
 

@@ -50,12 +50,14 @@ public final class MessageReceiver {
     private final DeliveryClaims claims;
     private final ShardRouter shardRouter;
     private final ReceiveWaiters waiters;
+    private final RecentConsumers consumers;
     private final SecureRandom random = new SecureRandom();
 
-    MessageReceiver(ShardRouter shardRouter, ReceiveWaiters waiters, DeliveryClaims claims) {
+    MessageReceiver(ShardRouter shardRouter, ReceiveWaiters waiters, DeliveryClaims claims, RecentConsumers consumers) {
         this.claims = claims;
         this.shardRouter = shardRouter;
         this.waiters = waiters;
+        this.consumers = consumers;
     }
 
     /** The messages that one request has received so far, and its limits. */
@@ -206,6 +208,7 @@ public final class MessageReceiver {
         requireSupported(receiveOptions);
         mutation.check();
         shardRouter.announceLeader(queue, mutation);
+        var activity = recordConsumer(queue, receiveOptions, mutation);
         var received = new Collected(queue, receiveOptions, mutation);
         var groups = groups(queue, receiveOptions);
         var from = List.copyOf(groups.keySet());
@@ -214,12 +217,18 @@ public final class MessageReceiver {
             return received.result();
         }
         boolean there = receiveOptions.waitMillis() == 0
-                || await(received, groups, TimeUnit.MILLISECONDS.toNanos(receiveOptions.waitMillis()));
+                || await(received, groups, activity);
         if (there && received.receivedMessages.isEmpty()) {
             waiters.yieldToWaiters(queue.queue(), groups, receiveOptions.max());
             received.fill(order(queue, from, false), WaitLine.UNLIMITED);
         }
         return received.result();
+    }
+
+    /** Adds the caller to the consumers of the queue. */
+    RecentConsumers.Activity recordConsumer(
+            QueueDefinition queue, ReceiveOptions receiveOptions, DataGroupMutation mutation) {
+        return consumers.record(queue.birth(), receiveOptions.consumer(), mutation.caller().address());
     }
 
     /** Whether a receive with these options could take a message that is due to a waiting one. */
@@ -243,13 +252,14 @@ public final class MessageReceiver {
     }
 
     /** Waits until a message was received or the timeout expires. Returns whether the client is still connected. */
-    private boolean await(Collected received, Map<Shard, DataGroup> groups, long nanos) {
-        long end = System.nanoTime() + nanos;
+    private boolean await(Collected received, Map<Shard, DataGroup> groups, RecentConsumers.Activity activity) {
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(received.receiveOptions.waitMillis());
         var from = List.copyOf(groups.keySet());
         received.fill(withMessages(received.queue, from), waiters.allowance(received.queue.queue(), groups));
         if (!received.receivedMessages.isEmpty()) {
             return true;
         }
+        activity.beginWait();
         try (var waiter = waiters.enter(received.queue.queue(), groups)) {
             boolean isInvited = false;
             while (!waiters.isClosed()) {
@@ -267,6 +277,8 @@ public final class MessageReceiver {
                     return false;
                 }
             }
+        } finally {
+            activity.endWait();
         }
         return true;
     }

@@ -107,6 +107,7 @@ public final class MessageSettler {
         checkOwner(decisions, mutation.caller());
         if (receiveOptions != null) {
             messageReceiver.requireSupported(receiveOptions);
+            messageReceiver.recordConsumer(queue, receiveOptions, mutation);
         }
         mutation.check();
         shardRouter.announceLeader(queue, mutation);

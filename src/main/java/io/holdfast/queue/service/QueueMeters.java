@@ -1,18 +1,14 @@
 package io.holdfast.queue.service;
 
-import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
+import java.util.stream.Stream;
+import java.util.HashMap;
+import java.util.ArrayList;
 
 import io.holdfast.cluster.CoordinationGroup;
-import io.holdfast.queue.QueueQuery.OldestBlocked;
 import io.holdfast.queue.QueueQueryResult.Flow;
-import io.holdfast.queue.QueueQueryResult.ShardView;
-import io.holdfast.queue.Shard;
-import io.holdfast.queue.catalog.QueueDefinition;
-import io.holdfast.web.LocalViews;
 import io.holdfast.web.NamedGauges;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
@@ -24,10 +20,11 @@ final class QueueMeters {
 
     private final CoordinationGroup coordinationGroup;
     private final ShardRouter shardRouter;
-    private final NamedGauges<ShardView> gauges;
-    private final NamedGauges<Long> blockedGauge;
+    private final int queuesMax;
+    private final NamedGauges<ShardFigures> gauges;
 
-    QueueMeters(CoordinationGroup coordinationGroup, ShardRouter shardRouter, MeterRegistry meters) {
+    QueueMeters(CoordinationGroup coordinationGroup, ShardRouter shardRouter, MeterRegistry meters, int queuesMax) {
+        this.queuesMax = queuesMax;
         this.coordinationGroup = coordinationGroup;
         this.shardRouter = shardRouter;
         gauges = new NamedGauges<>(meters, "queue");
@@ -36,79 +33,71 @@ final class QueueMeters {
                 "Messages in the shards that this node leads",
                 "state",
                 Map.of(
-                        "ready", ShardView::ready,
-                        "in-flight", ShardView::inFlight,
-                        "delayed", ShardView::delayed,
-                        "dead", ShardView::dead));
-        gauges.sum("holdfast.queue.size", "Payloads in the shards that this node leads", "bytes", ShardView::bytes);
+                        "ready", shard -> shard.view().ready(),
+                        "in-flight", shard -> shard.view().inFlight(),
+                        "delayed", shard -> shard.view().delayed(),
+                        "dead", shard -> shard.view().dead()));
+        gauges.sum("holdfast.queue.size", "Payloads in the shards that this node leads", "bytes", shard -> shard.view().bytes());
         gauges.longest(
                 "holdfast.queue.oldest.ready",
                 "How long the oldest receivable message has waited",
-                ShardView::oldestReadyMillis);
+                shard -> shard.view().oldestReadyMillis());
         gauges.sums(
                 "holdfast.queue.operations",
                 "Operations by kind in the shards that this node leads, since the shards were created",
                 "kind",
                 Map.ofEntries(
-                        Map.entry("sent", shard -> shard.counts().sent()),
-                        Map.entry("duplicate", shard -> shard.counts().duplicates()),
-                        Map.entry("refused", shard -> shard.counts().refused()),
-                        Map.entry("skipped", shard -> shard.counts().skipped()),
-                        Map.entry("delivered", shard -> shard.counts().delivered()),
-                        Map.entry("redelivered", shard -> shard.counts().redelivered()),
-                        Map.entry("acked", shard -> shard.counts().acked()),
-                        Map.entry("failed", shard -> shard.counts().failed()),
-                        Map.entry("lapsed", shard -> shard.counts().lapsed()),
-                        Map.entry("expired", shard -> shard.counts().expired()),
-                        Map.entry("dead-expired", shard -> shard.counts().deadExpired()),
-                        Map.entry("buried", shard -> shard.counts().buried())));
+                        Map.entry("sent", shard -> shard.view().counts().sent()),
+                        Map.entry("duplicate", shard -> shard.view().counts().duplicates()),
+                        Map.entry("refused", shard -> shard.view().counts().refused()),
+                        Map.entry("skipped", shard -> shard.view().counts().skipped()),
+                        Map.entry("delivered", shard -> shard.view().counts().delivered()),
+                        Map.entry("redelivered", shard -> shard.view().counts().redelivered()),
+                        Map.entry("acked", shard -> shard.view().counts().acked()),
+                        Map.entry("failed", shard -> shard.view().counts().failed()),
+                        Map.entry("lapsed", shard -> shard.view().counts().lapsed()),
+                        Map.entry("expired", shard -> shard.view().counts().expired()),
+                        Map.entry("dead-expired", shard -> shard.view().counts().deadExpired()),
+                        Map.entry("buried", shard -> shard.view().counts().buried())));
         flowGauge("holdfast.queue.runnable", "Messages that are in flight, or could be without rates", Flow::runnable);
         flowGauge(
                 "holdfast.queue.throttled.groups",
                 "Message groups that wait only for their rate",
                 Flow::throttledGroups);
         flowGauge("holdfast.queue.deduplication.ids", "Ids in the deduplication window", Flow::deduplicationIds);
-        blockedGauge = new NamedGauges<>(meters, "queue");
-        blockedGauge.longest(
+        gauges.longest(
                 "holdfast.queue.oldest.blocked",
-                "Age of the oldest message that waits behind an unfinished delivery of its message group",
-                Long::doubleValue);
+                "How long the oldest ready message of a blocked, throttled or paused message group has waited",
+                ShardFigures::oldestBlockedMillis);
+        gauges.max(
+                "holdfast.queue.used.ratio",
+                "Used part of the limit on messages or bytes in the fullest shard; 1 if it is full",
+                null,
+                shard -> shard.usedPercent() / 100.0);
     }
 
     private void flowGauge(String name, String description, ToLongFunction<Flow> value) {
-        gauges.sum(name, description, null, shard -> shard.flow() == null ? 0 : value.applyAsLong(shard.flow()));
+        gauges.sum(name, description, null, shard -> {
+            var flow = shard.view().flow();
+            return flow == null ? 0 : value.applyAsLong(flow);
+        });
     }
 
     /** Updates all gauges. */
     void measure() {
-        var shards = new LinkedHashMap<String, List<ShardView>>();
-        var blocked = new LinkedHashMap<String, List<Long>>();
-        for (var queue :
-                coordinationGroup.readLocal(CATALOG, (catalog, _) -> catalog.list("", null, Integer.MAX_VALUE))) {
-            shards.put(queue.queue().value(), LocalViews.led(shardRouter.statsSources(queue)));
-            blocked.put(
-                    queue.queue().value(),
-                    ShardRouter.of(queue).stream()
-                            .filter(shard -> shardRouter.groupOf(queue, shard).leads())
-                            .map(shard -> oldestBlockedMillis(queue, shard))
-                            .toList());
-        }
-        gauges.update(shards);
-        blockedGauge.update(blocked);
-    }
-
-    /** Reads page by page, so that a shard with many message groups does not hold up its log. */
-    private long oldestBlockedMillis(QueueDefinition queue, Shard shard) {
-        long oldest = 0;
-        var after = "";
-        do {
-            var page = shardRouter.groupOf(queue, shard).askLocal(new OldestBlocked(shard, after));
-            if (page == null) {
-                break;
+        var labels = new QueueLabels(queuesMax);
+        var shardsByLabel = new HashMap<String, List<ShardFigures>>();
+        for (var queue : QueueLabels.byPrecedence(coordinationGroup)) {
+            var led = ShardRouter.of(queue).stream()
+                    .filter(shard -> shardRouter.groupOf(queue, shard).leads())
+                    .flatMap(shard -> Stream.ofNullable(ShardFigures.readLocal(shardRouter, queue, shard)))
+                    .toList();
+            if (!led.isEmpty()) {
+                shardsByLabel
+                        .computeIfAbsent(labels.assign(queue, led), _ -> new ArrayList<>())
+                        .addAll(led);
             }
-            oldest = Math.max(oldest, page.millis());
-            after = page.next();
-        } while (!after.isEmpty());
-        return oldest;
+        }
+        gauges.updateTagged(shardsByLabel);
     }
 }

@@ -1,5 +1,7 @@
 package io.holdfast.queue.service;
 
+import io.holdfast.web.MonitoringProperties;
+import io.micrometer.core.instrument.Gauge;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.queue.catalog.QueueCatalogMachine;
@@ -22,6 +24,11 @@ class QueueServiceConfiguration {
         return new ReceiveWaiters(properties.waitersMax());
     }
 
+    @Bean
+    RecentConsumers recentConsumers() {
+        return new RecentConsumers(System::nanoTime);
+    }
+
     /** Waiting receives are answered before the server stops accepting requests. */
     @Bean
     ApplicationListener<ContextClosedEvent> closingReceiveWaiters(ReceiveWaiters waiters) {
@@ -35,9 +42,13 @@ class QueueServiceConfiguration {
     }
 
     @Bean
-    PeriodicTask queueMeters(CoordinationGroup coordinationGroup, ShardRouter shardRouter, MeterRegistry meters) {
-        return new PeriodicTask(
-                "queue-meters", QueueMeters.PAUSE, new QueueMeters(coordinationGroup, shardRouter, meters)::measure);
+    PeriodicTask queueMeters(
+            CoordinationGroup coordinationGroup,
+            ShardRouter shardRouter,
+            MeterRegistry meters,
+            MonitoringProperties monitoring) {
+        var queueMeters = new QueueMeters(coordinationGroup, shardRouter, meters, monitoring.queuesMax());
+        return new PeriodicTask("queue-meters", QueueMeters.PAUSE, queueMeters::measure);
     }
 
     @Bean
@@ -45,7 +56,9 @@ class QueueServiceConfiguration {
         return meters -> {
             new StateMeters(meters, coordinationGroup)
                     .gauge("holdfast.queues", "Queues", QueueCatalogPrimitive.CATALOG, QueueCatalogMachine::count);
-            meters.gauge("holdfast.queue.waiters", waiters, ReceiveWaiters::count);
+            Gauge.builder("holdfast.queue.waiters", waiters, ReceiveWaiters::count)
+                    .description("Receives that wait on this node")
+                    .register(meters);
         };
     }
 }

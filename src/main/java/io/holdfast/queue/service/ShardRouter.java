@@ -16,16 +16,13 @@ import io.holdfast.placement.SlotTable;
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueName;
 import io.holdfast.queue.QueueQuery;
-import io.holdfast.queue.QueueQuery.OfShard;
 import io.holdfast.queue.QueueQueryResult;
-import io.holdfast.queue.QueueQueryResult.ShardView;
 import io.holdfast.queue.QueueResult.Reason;
 import io.holdfast.queue.QueueResult.Refused;
 import io.holdfast.queue.Shard;
 import io.holdfast.queue.TopicName;
 import io.holdfast.queue.catalog.QueueCatalogResult;
 import io.holdfast.queue.catalog.QueueDefinition;
-import io.holdfast.web.LocalViews;
 import io.holdfast.web.ParallelCalls;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
@@ -323,12 +320,5 @@ public final class ShardRouter {
             after = page.next();
         } while (!after.isEmpty());
         return oldest;
-    }
-
-    /** The query for the statistics of each shard. */
-    public List<LocalViews.Source<ShardView>> statsSources(QueueDefinition queue) {
-        return of(queue).stream()
-                .map(shard -> new LocalViews.Source<>(groupOf(queue, shard), new OfShard(shard)))
-                .toList();
     }
 }

@@ -1,11 +1,8 @@
 package io.holdfast.queue.web;
 
-import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
 
-import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.core.Command;
 import io.holdfast.queue.QueueName;
-import io.holdfast.queue.TopicName;
 import io.holdfast.queue.catalog.QueueCatalogCommand.Delete;
 import io.holdfast.queue.catalog.QueueCatalogResult;
 import io.holdfast.queue.catalog.QueueCatalogResult.Defined;
@@ -15,13 +12,10 @@ import io.holdfast.queue.catalog.QueueDefinition;
 import io.holdfast.queue.service.QueueProblems;
 import io.holdfast.queue.service.ShardRouter;
 import io.holdfast.queue.web.QueueResponses.DeletedView;
-import io.holdfast.queue.web.QueueResponses.QueuePageView;
 import io.holdfast.queue.web.QueueResponses.QueueView;
 import io.holdfast.web.Api;
 import io.holdfast.web.CatalogQuotas;
 import io.holdfast.web.JsonMergePatch;
-import io.holdfast.web.ListQuery;
-import io.holdfast.web.Page;
 import io.holdfast.web.Precondition;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.ResourcePath;
@@ -33,7 +27,6 @@ import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -45,11 +38,10 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Creates, changes, deletes and lists queues. Changes go to the leader of the coordination group, unlike requests for
+ * Creates, reads, changes and deletes queues. Changes go to the leader of the coordination group, unlike requests for
  * paths below a queue.
  */
 @RestController
@@ -57,21 +49,15 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "Queues")
 class QueueController {
 
-    private final CoordinationGroup coordinationGroup;
     private final ShardRouter shardRouter;
-    private final QueueSummaries summaries;
     private final QueueDefinitionKind definitions;
     private final SettingsPatches patches;
 
     QueueController(
-            CoordinationGroup coordinationGroup,
             ShardRouter shardRouter,
-            QueueSummaries summaries,
             QueueDefinitionKind definitions,
             SettingsPatches patches) {
-        this.coordinationGroup = coordinationGroup;
         this.shardRouter = shardRouter;
-        this.summaries = summaries;
         this.definitions = definitions;
         this.patches = patches;
     }
@@ -210,37 +196,6 @@ class QueueController {
     ResponseEntity<Object> get(@PathVariable String queue) {
         var found = shardRouter.current(name(queue));
         return ResponseEntity.ok().eTag(etag(found)).body(QueueView.of(found, null));
-    }
-
-    @GetMapping
-    @Operation(operationId = "listQueues", summary = "List the queues", description = """
-            Ordered by name and paginated: pass the `cursor` of one page to get the next. With `stats`, each queue \
-            includes statistics, summed from the replicas on the responding node, which may lag slightly.""")
-    QueuePageView list(
-            @ParameterObject ListQuery query,
-            @Parameter(description = "Whether to include statistics; limits the page to 50 rows")
-                    @RequestParam(defaultValue = "false")
-                    boolean stats,
-            @Parameter(description = "Only the subscriptions of this topic") @RequestParam(required = false) @Nullable
-                    String topic) {
-        var prefix = query.start();
-        var after = query.after(QueueName::new);
-        int rows = stats ? query.rowsWithStats() : query.rows();
-        var subscribed = topic == null ? null : RequestInput.name(TopicName::new, topic);
-        var page = coordinationGroup.read(
-                CATALOG,
-                (catalog, _) -> subscribed == null
-                        ? catalog.list(prefix, after, rows)
-                        : catalog.subscriptions(subscribed).stream()
-                                .filter(queue -> queue.queue().value().startsWith(prefix)
-                                        && (after == null || queue.queue().compareTo(after) > 0))
-                                .limit(rows)
-                                .toList());
-        return new QueuePageView(
-                page.stream()
-                        .map(queue -> QueueView.of(queue, null, stats ? summaries.of(queue) : null))
-                        .toList(),
-                Page.cursorAfter(page.size() < rows ? null : page.getLast().queue()));
     }
 
     private static String etag(QueueDefinition queue) {

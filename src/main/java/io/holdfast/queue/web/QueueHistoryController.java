@@ -29,7 +29,8 @@ class QueueHistoryController {
     @GetMapping("/history")
     @Operation(operationId = "getQueueHistory", summary = "Get the history of a queue", description = """
             Returns up to 360 samples of the queue's message counts and rates in the whole cluster, by default one \
-            every ten seconds. Only the first 100 queues by name are sampled; for others, `series` is empty.""")
+            every ten seconds. By default the 100 oldest queues are sampled, temporary ones last; \
+            for others, `series` is empty.""")
     HistoryView history(@PathVariable String queue) {
         return history.of(QueueHistorySource.subject(shardRouter.existing(queue)));
     }

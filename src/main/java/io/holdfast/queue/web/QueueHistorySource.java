@@ -1,9 +1,10 @@
 package io.holdfast.queue.web;
 
-import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
+import io.holdfast.queue.service.ShardFigures;
+import io.holdfast.queue.service.QueueLabels;
+import io.holdfast.web.MonitoringProperties;
 
 import io.holdfast.cluster.CoordinationGroup;
-import io.holdfast.queue.QueueQueryResult.ShardView;
 import io.holdfast.queue.catalog.QueueDefinition;
 import io.holdfast.queue.service.ShardRouter;
 import io.holdfast.web.history.HistorySeries;
@@ -22,31 +23,34 @@ final class QueueHistorySource implements HistorySource {
 
     private static final String KIND = "queue";
 
-    private static final List<HistorySeries<ShardView>> SERIES = List.of(
-            new HistorySeries<>("messagesReady", Aggregation.SUM, ShardView::ready),
-            new HistorySeries<>("messagesInFlight", Aggregation.SUM, ShardView::inFlight),
-            new HistorySeries<>("messagesDelayed", Aggregation.SUM, ShardView::delayed),
-            new HistorySeries<>("messagesDead", Aggregation.SUM, ShardView::dead),
-            new HistorySeries<>("oldestReadyMillis", Aggregation.MAX, ShardView::oldestReadyMillis),
+    private static final List<HistorySeries<ShardFigures>> SERIES = List.of(
+            new HistorySeries<>("messagesReady", Aggregation.SUM, shard -> shard.view().ready()),
+            new HistorySeries<>("messagesInFlight", Aggregation.SUM, shard -> shard.view().inFlight()),
+            new HistorySeries<>("messagesDelayed", Aggregation.SUM, shard -> shard.view().delayed()),
+            new HistorySeries<>("messagesDead", Aggregation.SUM, shard -> shard.view().dead()),
+            new HistorySeries<>("oldestReadyMillis", Aggregation.MAX, shard -> shard.view().oldestReadyMillis()),
+            new HistorySeries<>("oldestBlockedMillis", Aggregation.MAX, ShardFigures::oldestBlockedMillis),
             new HistorySeries<>(
                     "messagesSentPerSecond",
                     Aggregation.RATE,
-                    shard -> shard.counts().sent()),
+                    shard -> shard.view().counts().sent()),
             new HistorySeries<>(
                     "messagesAckedPerSecond",
                     Aggregation.RATE,
-                    shard -> shard.counts().acked()),
+                    shard -> shard.view().counts().acked()),
             new HistorySeries<>(
                     "messagesFailedPerSecond",
                     Aggregation.RATE,
-                    shard -> shard.counts().failed()));
+                    shard -> shard.view().counts().failed()));
 
     private final CoordinationGroup coordinationGroup;
     private final ShardRouter shardRouter;
+    private final int queuesMax;
 
-    QueueHistorySource(CoordinationGroup coordinationGroup, ShardRouter shardRouter) {
+    QueueHistorySource(CoordinationGroup coordinationGroup, ShardRouter shardRouter, MonitoringProperties monitoring) {
         this.coordinationGroup = coordinationGroup;
         this.shardRouter = shardRouter;
+        queuesMax = monitoring.queuesMax();
     }
 
     static HistorySubject subject(QueueDefinition queue) {
@@ -56,10 +60,13 @@ final class QueueHistorySource implements HistorySource {
     @Override
     public void record(SampleRecorder recorder) {
         recorder.total(KIND, SERIES, List.of(), Map.of()); // zeros if there are no queues
-        for (var queue :
-                coordinationGroup.readLocal(CATALOG, (catalog, _) -> catalog.list("", null, Integer.MAX_VALUE))) {
-            var shards = shardRouter.statsSources(queue).stream().map(Part::of).toList();
-            recorder.resource(subject(queue), SERIES, shards, Map.of());
+        for (var queue : QueueLabels.byPrecedence(coordinationGroup)) {
+            var shards = ShardRouter.of(queue).stream()
+                    .map(shard -> new Part<ShardFigures>(
+                            ShardFigures.readLocal(shardRouter, queue, shard),
+                            shardRouter.groupOf(queue, shard).leads()))
+                    .toList();
+            recorder.resource(subject(queue), SERIES, shards, Map.of(), queuesMax);
         }
     }
 }

@@ -123,16 +123,6 @@ final class QueueResponses {
         }
     }
 
-    /** A page of queues. */
-    @Schema(name = "QueuePage")
-    record QueuePageView(
-            List<QueueView> queues,
-
-            @Schema(description = "Cursor for the next page; null on the last page")
-            @JsonInclude(JsonInclude.Include.ALWAYS)
-            @Nullable
-            String cursor) {}
-
     /** A deleted queue. */
     @Schema(name = "DeletedQueue")
     record DeletedView(String queue, String state) {}

@@ -1,10 +1,10 @@
 package io.holdfast.queue.web;
 
+import io.holdfast.queue.service.ShardFigures;
+import io.holdfast.queue.service.ConsumerSurvey;
 import io.holdfast.cluster.ClusterException;
-import io.holdfast.queue.QueueQuery.OfShard;
 import io.holdfast.queue.Shard;
 import io.holdfast.queue.catalog.QueueDefinition;
-import io.holdfast.queue.service.ReceiveWaiters;
 import io.holdfast.queue.service.ShardRouter;
 import io.holdfast.queue.web.QueueStatsResponses.ShardStatus;
 import io.holdfast.queue.web.QueueStatsResponses.StatsView;
@@ -33,17 +33,17 @@ class QueueStatsController {
             @Nullable ClusterException failure) {}
 
     private final ShardRouter shardRouter;
-    private final ReceiveWaiters waiters;
+    private final ConsumerSurvey consumers;
 
-    QueueStatsController(ShardRouter shardRouter, ReceiveWaiters waiters) {
+    QueueStatsController(ShardRouter shardRouter, ConsumerSurvey consumers) {
         this.shardRouter = shardRouter;
-        this.waiters = waiters;
+        this.consumers = consumers;
     }
 
     @GetMapping("/stats")
     @Operation(operationId = "getQueueStats", summary = "Get the statistics of a queue", description = """
-            Returns totals and per-shard statistics; each shard is read linearizably. Monitor `oldestReadyMillis`: \
-            it grows when consumers fall behind.""")
+            Returns totals and per-shard statistics; each shard is read linearizably. Monitor `oldestReadyMillis` \
+            and `oldestBlockedMillis`: they grow when the consumers or a message group fall behind.""")
     StatsView stats(@PathVariable String queue) {
         var found = shardRouter.existing(queue);
         var replies = shardRouter.each(ShardRouter.of(found), shard -> ask(found, shard));
@@ -59,16 +59,16 @@ class QueueStatsController {
         if (seen.isEmpty() && replies.getFirst().failure() != null) {
             throw replies.getFirst().failure();
         }
-        return StatsView.of(queue, seen, waiters.waiting().getOrDefault(found.queue(), 0), List.copyOf(unavailable));
+        return StatsView.of(queue, seen, consumers.waiters(found), List.copyOf(unavailable));
     }
 
     private ShardReply ask(QueueDefinition queue, Shard shard) {
         try {
             var group = shardRouter.groupOf(queue, shard);
-            var view = group.ask(new OfShard(shard));
+            var figures = ShardFigures.read(shardRouter, queue, shard);
             var leader = group.leader();
             var name = leader == null ? null : leader.node();
-            return new ShardReply(shard, new ShardStatus(shard.number(), group.name(), name, view), null);
+            return new ShardReply(shard, new ShardStatus(shard.number(), group.name(), name, figures), null);
         } catch (ClusterException e) {
             return new ShardReply(shard, null, e);
         }

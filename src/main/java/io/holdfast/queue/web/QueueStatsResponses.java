@@ -1,5 +1,7 @@
 package io.holdfast.queue.web;
 
+import io.holdfast.queue.service.ShardFigures;
+import io.holdfast.queue.service.ConsumerSurvey;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.holdfast.queue.QueueQueryResult.Counts;
 import io.holdfast.queue.QueueQueryResult.Flow;
@@ -17,10 +19,19 @@ import org.jspecify.annotations.Nullable;
 /** The JSON responses about the statistics, groups, purges, pauses and redrives of a queue. */
 final class QueueStatsResponses {
 
+    static final String OLDEST_BLOCKED = "The longest wait in a blocked, throttled or paused message group";
+    static final String USED_PERCENT = "Usage of `messagesMax` or `bytesMax` in the fullest shard; 100 if `full`";
+    static final String FULL = "Whether a shard rejects messages for lack of room";
+
     private QueueStatsResponses() {}
 
     /** The statistics of a shard, with its data group and leader. */
-    record ShardStatus(int number, String group, @Nullable String leader, ShardView view) {}
+    record ShardStatus(int number, String group, @Nullable String leader, ShardFigures figures) {
+
+        ShardView view() {
+            return figures.view();
+        }
+    }
 
     /** The counters of a queue since it was created. */
     @Schema(name = "QueueCounts")
@@ -135,6 +146,10 @@ final class QueueStatsResponses {
             @Schema(description = "Age of the oldest delivery that is not settled")
             long oldestInFlightMillis,
 
+            @Schema(description = OLDEST_BLOCKED) long oldestBlockedMillis,
+            @Schema(description = USED_PERCENT) long usedPercent,
+            @Schema(description = FULL) boolean full,
+            long pausedGroups,
             @Schema(description = "Message groups that have messages")
             long groups,
 
@@ -162,8 +177,11 @@ final class QueueStatsResponses {
             @Schema(description = "Time until the pause ends; 0 if the queue is paused indefinitely or not paused")
             long pauseRemainingMillis,
 
-            @Schema(description = "Receives that are waiting on this node")
+            @Schema(description = "Receives that are waiting on any node")
             long waiters,
+
+            @Schema(description = "Nodes that are not included in `waiters`")
+            List<String> missingNodes,
 
             CountsView counts,
             List<ShardStatsView> shards,
@@ -171,7 +189,7 @@ final class QueueStatsResponses {
             @Schema(description = "Shards that could not be reached, and are not in the sums")
             List<Integer> unavailable) {
 
-        static StatsView of(String queue, List<ShardStatus> seen, long waiters, List<Integer> unavailable) {
+        static StatsView of(String queue, List<ShardStatus> seen, ConsumerSurvey.WaiterCount waiters, List<Integer> unavailable) {
             var all = seen.stream().map(ShardStatus::view).toList();
             var flows =
                     all.stream().map(ShardView::flow).filter(Objects::nonNull).toList();
@@ -186,6 +204,10 @@ final class QueueStatsResponses {
                     sum(all, ShardView::bytes),
                     most(all, ShardView::oldestReadyMillis),
                     most(all, ShardView::oldestInFlightMillis),
+                    most(seen, shard -> shard.figures().oldestBlockedMillis()),
+                    most(seen, shard -> shard.figures().usedPercent()),
+                    seen.stream().anyMatch(shard -> shard.figures().isFull()),
+                    sum(all, ShardView::pausedGroups),
                     sum(all, ShardView::groups),
                     sum(all, ShardView::blockedGroups),
                     flows.stream().mapToLong(Flow::throttledGroups).sum(),
@@ -195,7 +217,8 @@ final class QueueStatsResponses {
                     any(all, ShardView::sendingPaused),
                     any(all, ShardView::receivingPaused),
                     most(all, ShardView::pauseEndsMillis),
-                    waiters,
+                    waiters.count(),
+                    waiters.missingNodes(),
                     CountsView.of(all.stream().map(ShardView::counts).toList()),
                     seen.stream().map(ShardStatsView::of).toList(),
                     unavailable);
@@ -206,7 +229,7 @@ final class QueueStatsResponses {
         return all.stream().mapToLong(part).sum();
     }
 
-    static long most(List<ShardView> all, ToLongFunction<ShardView> part) {
+    static <T> long most(List<T> all, ToLongFunction<T> part) {
         return all.stream().mapToLong(part).max().orElse(0);
     }
 

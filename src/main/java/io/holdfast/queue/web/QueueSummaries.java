@@ -1,16 +1,21 @@
 package io.holdfast.queue.web;
 
+import io.holdfast.cluster.ClusterException;
+import io.holdfast.queue.Shard;
+import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import io.holdfast.queue.service.ShardFigures;
+import java.util.ArrayList;
 import io.holdfast.queue.QueueQueryResult.ShardView;
 import io.holdfast.queue.catalog.QueueDefinition;
 import io.holdfast.queue.service.ShardRouter;
 import io.holdfast.queue.web.QueueStatsResponses.CountsView;
-import io.holdfast.web.LocalViews;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
-/** Aggregates queue statistics from this node's replicas, without contacting other nodes. */
+/** Aggregates the statistics of queues for a list. */
 @Component
 final class QueueSummaries {
 
@@ -29,13 +34,18 @@ final class QueueSummaries {
             @Schema(description = "Age of the oldest delivery that is not settled")
             long oldestInFlightMillis,
 
+            @Schema(description = QueueStatsResponses.OLDEST_BLOCKED) long oldestBlockedMillis,
+            @Schema(description = QueueStatsResponses.USED_PERCENT) long usedPercent,
+            @Schema(description = QueueStatsResponses.FULL) boolean full,
+            long pausedGroups,
+            long throttledGroups,
             boolean sendingPaused,
             boolean receivingPaused,
             CountsView counts,
 
             @Schema(
                     description =
-                            "The queue's data groups with no replica on the responding node; the sums do not include them")
+                            "The queue's data groups that the responding node could not read; the sums do not include them")
             List<String> unavailableGroups) {}
 
     private final ShardRouter shardRouter;
@@ -44,9 +54,34 @@ final class QueueSummaries {
         this.shardRouter = shardRouter;
     }
 
-    SummaryView of(QueueDefinition queue) {
-        var local = LocalViews.read(shardRouter.statsSources(queue), view -> view.birth() >= queue.birth());
-        var views = local.views();
+    /** Reads this node's replicas, and the leaders of the given data groups. */
+    SummaryView of(QueueDefinition queue, Set<String> remoteGroups) {
+        var shards = new ArrayList<ShardFigures>();
+        var unavailable = new TreeSet<String>();
+        for (var shard : ShardRouter.of(queue)) {
+            var group = shardRouter.groupOf(queue, shard).name();
+            var figures = remoteGroups.contains(group)
+                    ? readRemote(queue, shard)
+                    : ShardFigures.readLocal(shardRouter, queue, shard);
+            if (figures == null) {
+                unavailable.add(group);
+            } else if (figures.belongsTo(queue)) {
+                shards.add(figures);
+            }
+        }
+        return summary(shards, unavailable);
+    }
+
+    private @Nullable ShardFigures readRemote(QueueDefinition queue, Shard shard) {
+        try {
+            return ShardFigures.read(shardRouter, queue, shard);
+        } catch (ClusterException _) {
+            return null;
+        }
+    }
+
+    private static SummaryView summary(List<ShardFigures> shards, Set<String> unavailable) {
+        var views = shards.stream().map(ShardFigures::view).toList();
         return new SummaryView(
                 QueueStatsResponses.sum(views, ShardView::ready),
                 QueueStatsResponses.sum(views, ShardView::inFlight),
@@ -55,9 +90,14 @@ final class QueueSummaries {
                 QueueStatsResponses.sum(views, ShardView::bytes),
                 QueueStatsResponses.most(views, ShardView::oldestReadyMillis),
                 QueueStatsResponses.most(views, ShardView::oldestInFlightMillis),
+                QueueStatsResponses.most(shards, ShardFigures::oldestBlockedMillis),
+                QueueStatsResponses.most(shards, ShardFigures::usedPercent),
+                shards.stream().anyMatch(ShardFigures::isFull),
+                QueueStatsResponses.sum(views, ShardView::pausedGroups),
+                QueueStatsResponses.sum(views, view -> view.flow() == null ? 0 : view.flow().throttledGroups()),
                 views.stream().anyMatch(ShardView::sendingPaused),
                 views.stream().anyMatch(ShardView::receivingPaused),
                 CountsView.of(views.stream().map(ShardView::counts).toList()),
-                List.copyOf(new TreeSet<>(local.unavailableGroups())));
+                List.copyOf(unavailable));
     }
 }

@@ -15,7 +15,7 @@ import io.holdfast.queue.web.MessageResponses.SettledView;
 import io.holdfast.queue.web.MessageResponses.StateView;
 import io.holdfast.queue.web.MirrorResponses.MirrorView;
 import io.holdfast.queue.web.QueueResponses.DeletedView;
-import io.holdfast.queue.web.QueueResponses.QueuePageView;
+import io.holdfast.queue.web.QueueListController.QueuePageView;
 import io.holdfast.queue.web.QueueResponses.QueueView;
 import io.holdfast.queue.web.QueueStatsResponses.GroupPageView;
 import io.holdfast.queue.web.QueueStatsResponses.PauseView;
@@ -99,6 +99,7 @@ class QueueWebConfiguration {
                 OperationDocs.of("buryMessage", ReceiptView.class).removes(),
                 OperationDocs.of("getQueueStats", StatsView.class),
                 OperationDocs.of("listQueueGroups", GroupPageView.class),
+                OperationDocs.of("listQueueConsumers", ConsumerController.ConsumerPageView.class),
                 OperationDocs.of("peekMessages", MessagePageView.class),
                 OperationDocs.of("getMessage", MessageView.class),
                 OperationDocs.of("cancelMessage", StateView.class).removes(),

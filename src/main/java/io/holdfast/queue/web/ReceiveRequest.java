@@ -1,5 +1,6 @@
 package io.holdfast.queue.web;
 
+import io.holdfast.queue.QueueCommand;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.service.ReceiveOptions;
@@ -24,7 +25,7 @@ record ReceiveRequest(
         @Schema(description = "Visibility timeout of the messages; by default the queue's setting") @Nullable
         String visibility,
 
-        @Schema(description = "Name of the consumer, shown with its messages in flight", example = "worker-7") @Nullable
+        @Schema(description = "Name of the consumer, shown in the list of consumers and with its messages", example = "worker-7") @Nullable
         String consumer,
 
         @Schema(description = "Only from this shard; by default from any") @Nullable
@@ -54,11 +55,18 @@ record ReceiveRequest(
                                 visibility,
                                 QueueLimits.VISIBILITY_MILLIS_MIN,
                                 QueueLimits.VISIBILITY_MILLIS_MAX),
-                consumer == null ? "" : consumer,
+                consumer == null ? "" : validName(consumer),
                 shard,
                 Boolean.TRUE.equals(onePerGroup),
                 preferences.requeue(),
                 preferences.retry());
+    }
+
+    private static String validName(String name) {
+        return RequestInput.valid(() -> {
+            QueueCommand.Receive.checkConsumer(name);
+            return name;
+        });
     }
 
     /** Fills in fields missing from the body with the query parameters. */

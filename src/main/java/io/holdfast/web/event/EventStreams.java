@@ -1,5 +1,6 @@
 package io.holdfast.web.event;
 
+import io.micrometer.core.instrument.Gauge;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.core.Limit;
 import io.holdfast.core.LimitConsumer;
@@ -62,7 +63,9 @@ public final class EventStreams implements UsageSource {
 
     public EventStreams(JsonMapper mapper, MeterRegistry meters) {
         this.mapper = mapper;
-        meters.gauge("holdfast.http.event.streams", open);
+        Gauge.builder("holdfast.http.event.streams", open, Number::doubleValue)
+                .description("Event streams that are open on this node")
+                .register(meters);
     }
 
     /**

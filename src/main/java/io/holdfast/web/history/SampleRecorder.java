@@ -1,9 +1,10 @@
 package io.holdfast.web.history;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.core.RemoteQueryResult;
 import io.holdfast.web.LocalViews;
-import io.holdfast.web.NamedGauges;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,23 +33,29 @@ public final class SampleRecorder {
     private static final int NODE = -1;
 
     private final Map<CounterId, Double> previous;
+
+    /** The subjects of the previous sample; empty if there was none. */
+    private final Set<String> previouslyMeasured;
+
     private final double seconds;
     private final Map<CounterId, Double> counters = new HashMap<>();
+    private final Set<String> measured = new HashSet<>();
     private final Map<String, Integer> resourcesByKind = new HashMap<>();
     private final Map<String, PartialSample> subjects = new HashMap<>();
 
     SampleRecorder() {
-        this(Map.of(), 1);
+        this(Map.of(), Set.of(), 1);
     }
 
-    private SampleRecorder(Map<CounterId, Double> previous, double seconds) {
+    private SampleRecorder(Map<CounterId, Double> previous, Set<String> previouslyMeasured, double seconds) {
         this.previous = previous;
+        this.previouslyMeasured = previouslyMeasured;
         this.seconds = seconds;
     }
 
     /** Returns the recorder of the following sample. */
     SampleRecorder next(double secondsLater) {
-        return new SampleRecorder(counters, secondsLater);
+        return new SampleRecorder(counters, measured, secondsLater);
     }
 
     /**
@@ -61,21 +68,27 @@ public final class SampleRecorder {
         subjects.merge(kind, measure(kind, series, parts, nodeCounters), PartialSample::withSubject);
     }
 
-    /** Records a resource, and adds it to the totals. Only the first resources of a kind get a history of their own. */
+    /**
+     * Records a resource, and adds it to the totals.
+     *
+     * @param historiesMax how many resources of this kind, in the order of recording, get a history of their own
+     */
     public <V> void resource(
             HistorySubject subject,
             List<HistorySeries<V>> series,
             List<Part<V>> parts,
-            Map<String, Double> nodeCounters) {
+            Map<String, Double> nodeCounters,
+            int historiesMax) {
         var sample = measure(subject.id(), series, parts, nodeCounters);
         subjects.merge(subject.kind(), sample, PartialSample::withSubject);
-        if (resourcesByKind.merge(subject.kind(), 1, Integer::sum) <= NamedGauges.NAMES_MAX) {
+        if (resourcesByKind.merge(subject.kind(), 1, Integer::sum) <= historiesMax) {
             subjects.put(subject.id(), sample);
         }
     }
 
     private <V> PartialSample measure(
             String subject, List<HistorySeries<V>> allSeries, List<Part<V>> parts, Map<String, Double> nodeCounters) {
+        measured.add(subject);
         var sums = new HashMap<String, Double>();
         var maxima = new HashMap<String, Double>();
         nodeCounters.forEach((series, count) -> sums.put(series, rate(new CounterId(subject, NODE, series), count)));
@@ -93,7 +106,7 @@ public final class SampleRecorder {
         double result = 0;
         for (int number = 0; number < parts.size(); number++) {
             var view = parts.get(number).view();
-            if (view == null) {
+            if (view == null || (!parts.get(number).led() && series.aggregation() != HistorySeries.Aggregation.RATE)) {
                 continue;
             }
             double value = series.value().applyAsDouble(view);
@@ -109,9 +122,11 @@ public final class SampleRecorder {
         return result;
     }
 
+    /** The counters of a resource that was created since the previous sample started at zero. */
     private double rate(CounterId id, double count) {
         counters.put(id, count);
-        return Math.max(0, count - previous.getOrDefault(id, count)) / seconds;
+        boolean isNew = !previouslyMeasured.isEmpty() && !previouslyMeasured.contains(id.subject());
+        return Math.max(0, count - previous.getOrDefault(id, isNew ? 0 : count)) / seconds;
     }
 
     /** The recorded values, by kind for totals and by {@link HistorySubject#id} for resources. */

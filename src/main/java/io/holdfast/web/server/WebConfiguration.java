@@ -1,5 +1,6 @@
 package io.holdfast.web.server;
 
+import io.holdfast.web.MonitoringProperties;
 import io.github.resilience4j.bulkhead.BulkheadRegistry;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.holdfast.cluster.CoordinationGroup;
@@ -49,7 +50,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import tools.jackson.databind.json.JsonMapper;
 
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties({EdgeProperties.class, AccessProperties.class})
+@EnableConfigurationProperties({EdgeProperties.class, AccessProperties.class, MonitoringProperties.class})
 class WebConfiguration {
 
     @Bean
@@ -238,15 +239,16 @@ class WebConfiguration {
 
     /** Reports how many queues and caches have metric series of their own. */
     @Bean
-    UsageSource metricLabels(MeterRegistry meters) {
+    UsageSource metricLabels(MeterRegistry meters, MonitoringProperties monitoring) {
         return report -> {
             for (var tag : List.of("queue", "cache")) {
                 long names = meters.getMeters().stream()
                         .map(meter -> meter.getId().getTag(tag))
-                        .filter(name -> name != null && !name.equals(NamedGauges.OTHERS))
+                        .filter(name -> name != null && !NamedGauges.isShared(name))
                         .distinct()
                         .count();
-                report.add(Limit.METRIC_LABELS, names, NamedGauges.NAMES_MAX);
+                int max = tag.equals("queue") ? monitoring.queuesMax() : NamedGauges.NAMES_MAX;
+                report.add(Limit.METRIC_LABELS, Math.min(names, max), max);
             }
         };
     }

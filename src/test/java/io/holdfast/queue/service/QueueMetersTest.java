@@ -42,7 +42,7 @@ class QueueMetersTest {
     private final ParallelCalls calls = new ParallelCalls();
     private final ShardRouter router = new ShardRouter(coordination, groups, calls, new SwitchableFeatureLevel());
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    private final QueueMeters meters = new QueueMeters(coordination, router, registry);
+    private final QueueMeters meters = new QueueMeters(coordination, router, registry, 100);
 
     @BeforeEach
     void createQueue() {

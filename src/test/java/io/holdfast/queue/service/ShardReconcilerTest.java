@@ -171,7 +171,7 @@ class ShardReconcilerTest {
         groups.group(0).submit(new Request(null, 0, null, new QueueCommand.Pause(new Shard(JOBS, 0), false, true, 0)));
         var registry = new SimpleMeterRegistry();
 
-        new QueueMeters(consensus, shardRouter, registry).measure();
+        new QueueMeters(consensus, shardRouter, registry, 100).measure();
 
         assertThat(registry.get("holdfast.queue.messages")
                         .tags("queue", "jobs", "state", "ready")

@@ -114,6 +114,16 @@ class SampleCollectorTest {
     }
 
     @Test
+    void rateIncludesWhatPrecedesTheFirstSampleOfANewQueue() {
+        sample(0, 0);
+        queues = List.of(new HistorySubject("queue", "mail", 2));
+
+        sample(30, 20);
+
+        assertThat(first.history.of(queues.getFirst()).series()).containsEntry("rate", List.of(UNKNOWN, 5.0));
+    }
+
+    @Test
     void intervalOutOfRangeIsRejected() {
         for (var interval : List.of(Duration.ofMillis(999), Duration.ofSeconds(301))) {
             assertThatIllegalArgumentException()
@@ -146,7 +156,7 @@ class SampleCollectorTest {
         @Override
         public void record(SampleRecorder recorder) {
             var parts = List.of(new Part<>(shards.get(0), led.contains(0)), new Part<>(shards.get(1), led.contains(1)));
-            queues.forEach(queue -> recorder.resource(queue, SERIES, parts, Map.of("reads", reads)));
+            queues.forEach(queue -> recorder.resource(queue, SERIES, parts, Map.of("reads", reads), NamedGauges.NAMES_MAX));
         }
 
         @Override

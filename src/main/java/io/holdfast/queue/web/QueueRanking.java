@@ -1,0 +1,107 @@
+package io.holdfast.queue.web;
+
+import io.holdfast.queue.catalog.QueueDefinition;
+import io.holdfast.queue.catalog.QueueCatalogPrimitive;
+import io.holdfast.web.NodeQueries;
+import java.util.function.Predicate;
+import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.DataGroup;
+import java.util.HashSet;
+import io.holdfast.core.FeatureBound;
+import io.holdfast.queue.service.ShardRouter;
+import java.util.TreeSet;
+import org.springframework.stereotype.Component;
+import java.util.HashMap;
+import java.util.List;
+import io.holdfast.queue.service.ShardFigures;
+import java.time.Duration;
+import java.util.Set;
+import io.holdfast.cluster.NodeChannels;
+import java.util.Map;
+import java.util.Optional;
+/** Measures one statistic of many queues, with at most one request for each data group that has no local replica. */
+@Component
+final class QueueRanking {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    /**
+     * The values of a statistic.
+     *
+     * @param byBirth the values other than zero, by the birth of their queue
+     * @param remoteGroups the data groups that were read from their leaders
+     * @param unavailableGroups the data groups that are not included
+     */
+    record Measurement(Map<Long, Long> byBirth, Set<String> remoteGroups, Set<String> unavailableGroups) {
+
+        static final Measurement NONE = new Measurement(Map.of(), Set.of(), Set.of());
+
+        long of(QueueDefinition queue) {
+            return byBirth.getOrDefault(queue.birth(), 0L);
+        }
+    }
+
+    private record LocalValues(Map<Long, Long> byBirth, Set<String> missingGroups) {}
+
+    private final CoordinationGroup coordinationGroup;
+    private final ShardRouter shardRouter;
+    private final NodeQueries.NodeQuery<LocalValues> query;
+
+    QueueRanking(CoordinationGroup coordinationGroup, ShardRouter shardRouter, NodeQueries queries) {
+        this.coordinationGroup = coordinationGroup;
+        this.shardRouter = shardRouter;
+        query = queries.register(
+                NodeChannels.Channel.QUEUE_RANKING, FeatureBound.ISOLATION, LocalValues.class, this::answer);
+    }
+
+    Measurement measure(List<QueueDefinition> queues, QueueStatistic statistic) {
+        var local = readLocal(queues, statistic, _ -> true);
+        var missing = shardRouter.groups().stream()
+                .filter(group -> local.missingGroups().contains(group.name()))
+                .toList();
+        var replies = shardRouter.each(missing, group -> askLeader(group, statistic));
+        var values = new HashMap<>(local.byBirth());
+        var remote = new TreeSet<String>();
+        var unavailable = new TreeSet<String>();
+        for (int i = 0; i < missing.size(); i++) {
+            var reply = replies.get(i);
+            reply.orElse(Map.of()).forEach((birth, value) -> values.merge(birth, value, statistic::combine));
+            (reply.isPresent() ? remote : unavailable).add(missing.get(i).name());
+        }
+        return new Measurement(values, remote, unavailable);
+    }
+
+    private Optional<Map<Long, Long>> askLeader(DataGroup group, QueueStatistic statistic) {
+        return Optional.ofNullable(group.leader())
+                .flatMap(leader -> query.ask(leader.node(), statistic.name() + ' ' + group.name(), TIMEOUT).join())
+                .filter(reply -> reply.missingGroups().isEmpty())
+                .map(LocalValues::byBirth);
+    }
+
+    private LocalValues answer(String request) {
+        var words = request.split(" ", 2);
+        var queues = coordinationGroup.readLocal(
+                QueueCatalogPrimitive.CATALOG, (catalog, _) -> catalog.list("", null, Integer.MAX_VALUE));
+        return readLocal(queues, QueueStatistic.valueOf(words[0]), words[1]::equals);
+    }
+
+    private LocalValues readLocal(List<QueueDefinition> queues, QueueStatistic statistic, Predicate<String> groups) {
+        var values = new HashMap<Long, Long>();
+        var missing = new HashSet<String>();
+        for (var queue : queues) {
+            for (var shard : ShardRouter.of(queue)) {
+                var group = shardRouter.groupOf(queue, shard).name();
+                if (!groups.test(group) || missing.contains(group)) {
+                    continue;
+                }
+                var figures = ShardFigures.readLocal(shardRouter, queue, shard);
+                if (figures == null) {
+                    missing.add(group);
+                } else if (figures.belongsTo(queue) && statistic.of(figures) > 0) {
+                    values.merge(queue.birth(), statistic.of(figures), statistic::combine);
+                }
+            }
+        }
+        return new LocalValues(values, missing);
+    }
+}

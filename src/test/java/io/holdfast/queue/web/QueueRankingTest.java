@@ -1,0 +1,87 @@
+package io.holdfast.queue.web;
+
+import io.holdfast.web.NodeQueries;
+import io.holdfast.web.EdgeTest;
+import io.holdfast.core.Payload;
+import io.holdfast.web.Http;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import java.util.function.UnaryOperator;
+import io.holdfast.cluster.NodeMessenger;
+import io.holdfast.web.ReplicaDataGroups;
+import io.holdfast.queue.service.ShardRouter;
+import java.util.stream.IntStream;
+import io.holdfast.web.InMemoryCoordinationGroup;
+import io.holdfast.web.SwitchableFeatureLevel;
+import java.util.List;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests the ranking on a node that lacks a replica, and asks the leader instead. */
+@EdgeTest
+class QueueRankingTest {
+
+    /** Answers as a node that has a replica of the group. */
+    private static final class LeaderMessenger implements NodeMessenger {
+
+        private final ReplicaDataGroups.InMemory group;
+        private UnaryOperator<Payload> handler = UnaryOperator.identity();
+
+        LeaderMessenger(ReplicaDataGroups.InMemory group) {
+            this.group = group;
+        }
+
+        @Override
+        public String self() {
+            return InMemoryCoordinationGroup.N1.node();
+        }
+
+        @Override
+        public CompletableFuture<Payload> ask(String node, Payload request, Duration timeout) {
+            group.beHere(true);
+            var reply = handler.apply(request);
+            group.beHere(false);
+            return CompletableFuture.completedFuture(reply);
+        }
+
+        @Override
+        public void receive(UnaryOperator<Payload> answers) {
+            handler = answers;
+        }
+    }
+
+    @Test
+    void remoteShardIsCountedOnce(
+            @Autowired InMemoryCoordinationGroup coordination,
+            @Autowired ReplicaDataGroups groups,
+            @Autowired ShardRouter router,
+            @LocalServerPort int port) {
+        coordination.lead();
+        var http = new Http(port);
+        var name = "ranked-" + UUID.randomUUID();
+        http.put("/api/v1/queues/" + name, "{\"shards\":3}");
+        IntStream.range(0, 12).forEach(group -> http.post("/api/v1/queues/" + name + "/messages?group=g" + group, "{}"));
+        var queue = router.existing(name);
+        var level = new SwitchableFeatureLevel();
+        var queries = new NodeQueries(coordination, level, _ -> new LeaderMessenger(groups.group(1)));
+        var ranking = new QueueRanking(coordination, router, queries);
+        groups.group(1).beHere(false);
+        try {
+            var complete = ranking.measure(List.of(queue), QueueStatistic.READY);
+
+            assertThat(complete.of(queue)).isEqualTo(12);
+            assertThat(new QueueSummaries(router).of(queue, complete.remoteGroups()).ready()).isEqualTo(12);
+
+            level.set(false);
+            var duringUpgrade = ranking.measure(List.of(queue), QueueStatistic.READY);
+
+            assertThat(duringUpgrade.of(queue)).isLessThan(12);
+            assertThat(duringUpgrade.unavailableGroups()).containsExactly("data-1");
+        } finally {
+            groups.group(1).beHere(true);
+        }
+    }
+}
