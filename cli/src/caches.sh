@@ -1,7 +1,7 @@
 # Caches and their entries.
 
 cache() {
-  case ${1:-} in delete | purge) reject_short_options "cache $1" "${@:2}" ;; esac
+  [ "${1:-}" != purge ] || reject_short_options "cache purge" "${@:2}"
   case ${1:-} in
     create | set | keys | get | put | purge | line | stats | view | watch) dispatch_named cache "$@" ;;
     *) dispatch cache "$@" ;;
@@ -134,6 +134,7 @@ delete_prefix() { # arguments of cache delete
 cache_delete() {
   split_arguments "cache delete" "$@"
   if [ -n "$(option --prefix)" ]; then delete_prefix "$@"; return; fi
+  reject_short_options "cache delete" "$@"
   if [ $# -gt 2 ] && [[ $1 = -- || ($2 = -- && $1 != --yes) ]]; then
     operands "$@"
     set -- "${REST[@]}"

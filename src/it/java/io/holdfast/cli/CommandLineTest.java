@@ -339,7 +339,7 @@ class CommandLineTest {
                 .isEqualTo("semaphores\n");
         assertThat(launcher.shell(TIMEOUT, complete.formatted("'holdfast queue re'"))
                         .output())
-                .isEqualTo("receive\nresume\nredrive\n");
+                .isEqualTo("receive\nresume\nredrive\nretry\n");
         assertThat(launcher.shell(TIMEOUT, complete.formatted("'holdfast queue stats a:'"))
                         .output())
                 .isEqualTo("b\\ c\n\\$\\(id\\)\n");

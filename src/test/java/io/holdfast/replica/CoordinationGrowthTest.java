@@ -57,6 +57,6 @@ class CoordinationGrowthTest {
         growsOnlyOnce(
                 new ElectionMachine(),
                 session -> new ElectionCommand.Campaign(
-                        new ElectionName("a"), new Candidate(session, "c"), "v", 0, 0, 0));
+                        new ElectionName("a"), new Candidate(session, "c"), "v", 0, 0, 1_000));
     }
 }

@@ -30,6 +30,8 @@ import io.holdfast.web.routing.CoordinationMutation;
 import io.holdfast.web.routing.SettingsPatches;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -118,6 +120,8 @@ class CacheController {
             Applies a JSON merge patch (RFC 7396) with the fields of `PUT`: omitted settings keep their values, and \
             null restores a default. Concurrent patches of different settings all take effect. \
             Existing entries keep their lifetimes.""")
+    @io.swagger.v3.oas.annotations.parameters.RequestBody(
+            content = @Content(schema = @Schema(implementation = SettingsPatches.Body.class)))
     ResponseEntity<Object> patch(
             @PathVariable String cache,
             @Parameter(description = "The ETag that the cache must have")

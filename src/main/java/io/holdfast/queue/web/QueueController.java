@@ -1,6 +1,5 @@
 package io.holdfast.queue.web;
 
-
 import io.holdfast.core.Command;
 import io.holdfast.queue.QueueName;
 import io.holdfast.queue.catalog.QueueCatalogCommand.Delete;
@@ -24,6 +23,8 @@ import io.holdfast.web.routing.CoordinationMutation;
 import io.holdfast.web.routing.SettingsPatches;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +104,8 @@ class QueueController {
             null restores a default. Concurrent patches of different settings all take effect. \
             A rate is merged field by field, and `match` is replaced. A default that follows from other settings, \
             such as `burst`, follows their change.""")
+    @io.swagger.v3.oas.annotations.parameters.RequestBody(
+            content = @Content(schema = @Schema(implementation = SettingsPatches.Body.class)))
     ResponseEntity<Object> patch(
             @PathVariable String queue,
             @Parameter(description = "The ETag that the queue must have")

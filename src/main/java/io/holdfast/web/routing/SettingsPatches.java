@@ -3,6 +3,7 @@ package io.holdfast.web.routing;
 import io.holdfast.web.DefinitionKind;
 import io.holdfast.web.JsonMergePatch;
 import io.holdfast.web.SettingsJson;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
@@ -11,6 +12,13 @@ import tools.jackson.databind.json.JsonMapper;
 /** Applies merge patches to settings, with the same result as editing their export. */
 @Component
 public final class SettingsPatches {
+    /** The schema of a patch in the API document. */
+    @Schema(
+            name = "SettingsPatch",
+            description = "Any of the settings that `PUT` accepts; null restores a default",
+            additionalProperties = Schema.AdditionalPropertiesValue.TRUE)
+    public record Body() {}
+
     private final SettingsJson fields;
     private final JsonMapper mapper;
     private final JsonInput input;
