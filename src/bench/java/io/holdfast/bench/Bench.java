@@ -42,6 +42,7 @@ final class Bench {
                 case "holds" -> verdict(new HoldsBench(options, System.out).run());
                 case "cache" -> verdict(new CacheBench(options, System.out).run());
                 case "backup" -> verdict(new BackupBench(options, System.out).run());
+                case "schedules" -> verdict(new ScheduleBench(options, System.out).run());
                 default -> new Bench(options, System.out).run();
             };
         } catch (IllegalArgumentException e) {

@@ -63,6 +63,7 @@ final class BenchOptions {
             "holds",
             "cache",
             "backup",
+            "schedules",
             "limits",
             "tenants",
             "watchers",
@@ -109,6 +110,7 @@ final class BenchOptions {
                                       search (search and sort 10,000 queues),
                                       cache (hits, a mix of reads and writes, write latency),
                                       backup (impact of a 1 GB backup on clients, and restore time),
+                                      schedules (lateness of one schedule, and of 10,000 at once),
                                       limits (cost of queue limits that are never reached), tenants (receives
                                       among 100,000 tenants), watchers (one change to 1,000 watchers),
                                       regression (a queue and a cache against --baseline)

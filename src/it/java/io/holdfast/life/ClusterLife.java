@@ -7,6 +7,7 @@ import io.holdfast.life.Action.Kind;
 import io.holdfast.process.Await;
 import io.holdfast.process.BlockedHttpPort;
 import io.holdfast.process.Reply.Answered;
+import io.holdfast.process.ScheduleAudit;
 import io.holdfast.process.WallClocks;
 import io.holdfast.testing.SpeedBound;
 import java.io.IOException;
@@ -58,6 +59,7 @@ final class ClusterLife implements AutoCloseable {
     private ClusterReport baseline = NO_REPORT;
 
     private volatile JsonNode apiKey;
+    private ScheduleAudit schedule;
     private boolean usesNewFeatures;
     private boolean sawClientCopies;
     private boolean passed;
@@ -217,6 +219,7 @@ final class ClusterLife implements AutoCloseable {
                 () -> deployment.put("/queues/" + queue, subscription),
                 created -> created.path("pendingShards").isEmpty()));
         DeliveryLimits.create(deployment);
+        schedule = new ScheduleAudit(deployment, Deployment.queueIn(Deployment.DATA_GROUPS.getLast(), "ticks"));
         traffic.useNewFeatures();
         usesNewFeatures = true;
     }
@@ -399,6 +402,7 @@ final class ClusterLife implements AutoCloseable {
         }
         if (usesNewFeatures && groups.equals(Deployment.GROUPS)) {
             DeliveryLimits.check(deployment);
+            schedule.check(deployment);
         }
         if (model.faults.isEmpty()) {
             canaries.forgetAltered();

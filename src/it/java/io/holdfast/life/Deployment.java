@@ -13,6 +13,7 @@ import io.holdfast.process.PackagedJar;
 import io.holdfast.process.ProcessCluster;
 import io.holdfast.process.Reply;
 import io.holdfast.process.Reply.Answered;
+import io.holdfast.process.ScheduleAudit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /** Runs the members of a {@link ClusterModel}, and gives an administrator access to them. */
-final class Deployment implements AutoCloseable {
+final class Deployment implements AutoCloseable, ScheduleAudit.Requests {
 
     static final String COORDINATION = "coordination";
     static final List<String> DATA_GROUPS = List.of("data-0", "data-1");
@@ -265,7 +266,8 @@ final class Deployment implements AutoCloseable {
     }
 
     /** Returns the first successful response of an intact node, or a missing node. */
-    JsonNode get(String path) {
+    @Override
+    public JsonNode get(String path) {
         return model.intactNodes().stream()
                 .map(node -> get(node, path))
                 .filter(Deployment::isSuccess)
@@ -274,11 +276,13 @@ final class Deployment implements AutoCloseable {
                 .orElse(MissingNode.getInstance());
     }
 
-    JsonNode post(String path, Map<String, ?> body) {
+    @Override
+    public JsonNode post(String path, Map<String, ?> body) {
         return change(path, (node, key) -> http.post(node, API + path, body, key));
     }
 
-    JsonNode put(String path, Map<String, ?> body) {
+    @Override
+    public JsonNode put(String path, Map<String, ?> body) {
         return change(path, (node, key) -> http.put(node, API + path, body, key));
     }
 

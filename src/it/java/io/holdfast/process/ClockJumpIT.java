@@ -9,8 +9,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import tools.jackson.databind.JsonNode;
 
-/** Leases, timeouts and histories do not depend on the wall clock of any node. */
+/** Leases, timeouts, schedules and histories do not depend on the wall clock of any node. */
 @Timeout(600)
 @Tag(Lane.NETWORK)
 class ClockJumpIT {
@@ -31,16 +32,37 @@ class ClockJumpIT {
                     "n1",
                     "/queues/later/messages/batch",
                     Map.of("messages", List.of(Map.of("body", "soon", "delay", "30m"))));
+            var requests = new NodeRequests(api, "n1");
+            var schedule = new ScheduleAudit(requests, "ticks");
             var jumps = Fault.clockJumps(cluster);
 
             SharedFault.inject(jumps, List.of(new LockWorkload(cluster), new CacheWorkload(cluster)));
 
+            schedule.check(requests);
             assertThat(api.get("n2", "/locks/hourly/fence?token=" + token)
                             .path("valid")
                             .asBoolean())
                     .isTrue();
             assertThat(api.post("n2", "/queues/later/receive", Map.of()).path("messages"))
                     .isEmpty();
+        }
+    }
+
+    private record NodeRequests(RetryingClient api, String node) implements ScheduleAudit.Requests {
+
+        @Override
+        public JsonNode get(String path) {
+            return api.get(node, path);
+        }
+
+        @Override
+        public JsonNode put(String path, Map<String, ?> body) {
+            return api.put(node, path, body);
+        }
+
+        @Override
+        public JsonNode post(String path, Map<String, ?> body) {
+            return api.post(node, path, body);
         }
     }
 }
