@@ -1,5 +1,7 @@
 package io.holdfast.queue.web;
 
+import java.util.Set;
+import io.micrometer.core.instrument.MultiGauge.Row;
 import static io.holdfast.queue.catalog.QueueCatalogMachine.QUEUES_MAX;
 import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
 
@@ -34,7 +36,7 @@ final class QueueInventory implements InventorySource {
     }
 
     private Row row(QueueDefinition queue) {
-        var summary = summaries.of(queue);
+        var summary = summaries.of(queue, Set.of());
         return new Row(
                 queue.queue().toString(),
                 summary.ready() + summary.inFlight() + summary.delayed() + summary.dead(),
