@@ -1,5 +1,7 @@
 package io.holdfast.queue.web;
 
+import io.holdfast.core.FeatureBound;
+import io.holdfast.core.FeatureMissingException;
 import java.util.stream.Stream;
 import io.holdfast.queue.QueueQuery.Groups.Selection;
 import org.springframework.web.bind.annotation.RestController;
@@ -91,7 +93,7 @@ class MessageGroupController {
         List<GroupView> largest = List.of();
         var after = "";
         do {
-            var page = shardRouter.ask(queue, new Groups(shard, after, limit, Selection.LARGEST));
+            var page = ask(queue, new Groups(shard, after, limit, Selection.LARGEST));
             var candidates = page.groups().stream().map(group -> view(shard.number(), group));
             largest = largest(Stream.concat(largest.stream(), candidates), limit);
             after = page.next();
@@ -113,7 +115,7 @@ class MessageGroupController {
         var inquiries = ShardRouter.of(queue).stream()
                 .map(shard -> RequestInput.valid(() -> new Groups(shard, after, limit, selection)))
                 .toList();
-        var pages = shardRouter.each(inquiries, inquiry -> shardRouter.ask(queue, inquiry));
+        var pages = shardRouter.each(inquiries, inquiry -> ask(queue, inquiry));
         var all = new ArrayList<GroupView>();
         for (int shard = 0; shard < pages.size(); shard++) {
             for (var group : pages.get(shard).groups()) {
@@ -129,6 +131,14 @@ class MessageGroupController {
         return new GroupPageView(
                 shown,
                 Page.cursorAfter(shown.size() < all.size() ? shown.getLast().group() : scannedTo.orElse(null)));
+    }
+
+    private GroupViews ask(QueueDefinition queue, Groups query) {
+        var group = shardRouter.groupOf(queue, query.shard());
+        if (query.selection() != Selection.ALL && !group.isHere() && !shardRouter.supports(FeatureBound.ISOLATION)) {
+            throw new FeatureMissingException("\"sort\" and \"paused\" are accepted once every node runs this version");
+        }
+        return group.ask(query);
     }
 
     private static GroupView view(int shard, QueueQueryResult.GroupView group) {
