@@ -82,6 +82,7 @@ class TemporaryRejectionTest {
                             new ApiKeyResult.Refused(ApiKeyResult.Reason.KEYS_MAX))),
             Map.entry("queue-limit", List.of(new QueueCatalogResult.Refused(QueueCatalogResult.Reason.QUEUES_MAX))),
             Map.entry("ids-exhausted", List.of(sent(QueueResult.SendOutcome.IDS_EXHAUSTED))),
+            Map.entry("pause-limit", List.of(new QueueResult.Refused(QueueResult.Reason.PAUSED_GROUPS_MAX))),
             Map.entry("too-many-in-flight", List.of(new QueueResult.Refused(QueueResult.Reason.TOO_MANY_IN_FLIGHT))),
             Map.entry(
                     "cache-limit",

@@ -71,7 +71,7 @@ class FlowControlTest {
         var difference = api.post("definitions/plan", "{'queues':{'$q':{" + fixed + "}}}")
                 .json()
                 .at("/changes/0/differences/0");
-        assertThat(difference.path("before").asString()).isEqualTo(api.expand("{'count':100,'per':'1s','burst':10}"));
+        assertThat(difference.path("before").asString()).isEqualTo(api.expand("{'count':100,'per':'1s'}"));
         assertThat(difference.path("after").asString()).isEqualTo("none");
         assertThat(api.post("definitions/plan", "{'queues':{'$q':{}}}").detail())
                 .contains("\"topic\" was fixed");

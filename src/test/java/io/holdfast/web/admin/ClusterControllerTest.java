@@ -61,7 +61,7 @@ class ClusterControllerTest {
 
         assertThat(nodes.path(0).path("figures")).isEqualTo(JsonMapper.shared().readTree("""
                 {"version": "0.1.0", "uptimeMillis": 812345, "heapUsedBytes": 120, "heapMaxBytes": 512,
-                 "commit": "3f9c1a5", "featureLevel": 7,
+                 "commit": "3f9c1a5", "featureLevel": 6,
                  "diskFreeBytes": 48000, "diskTotalBytes": 50000, "authenticationRequired": null, "settingErrors": [],
                  "groups": [{"group": "coordination", "lag": 0}, {"group": "data-0", "lag": null}]}"""));
         assertThat(nodes.path(1).path("figures").path("version").isNull()).isTrue();
