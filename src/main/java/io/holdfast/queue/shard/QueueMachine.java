@@ -83,7 +83,7 @@ import org.jspecify.annotations.Nullable;
  * or were skipped, or have a priority;
  * <li>INV-6 memory and storage agree: a machine that was restored from a snapshot behaves like the original;
  * <li>INV-7 the work of a step is bounded: no command and no clock tick touches more than some thousands of messages,
- * however many there are;
+ * however many there are, except that a publication makes up to 100 copies for each subscription;
  * <li>INV-8 no delivery exceeds the concurrency of an unordered group, or a rate.
  * </ul>
  */
