@@ -1,6 +1,5 @@
 package io.holdfast.queue;
 
-import java.math.BigInteger;
 import io.holdfast.core.Bounds;
 
 /**
@@ -45,10 +44,11 @@ public record DeliveryRate(int count, long perMillis, int burst) {
     /** Converts the schedule of another rate, so that the same number of deliveries is used, up to the whole burst. */
     public long carryOver(DeliveryRate previous, long schedule, long nowMillis) {
         long now = nowMillis * MICROS_PER_MILLI;
-        var used = BigInteger.valueOf(Math.max(0, schedule - now))
-                .multiply(BigInteger.valueOf(intervalMicros()))
-                .divide(BigInteger.valueOf(previous.intervalMicros()));
-        return now + used.min(BigInteger.valueOf(burst * intervalMicros())).longValueExact();
+        long ahead = Math.max(0, schedule - now);
+        long used = ahead / previous.intervalMicros();
+        // This product can exceed the range of a long.
+        double rest = (double) (ahead % previous.intervalMicros()) * intervalMicros() / previous.intervalMicros();
+        return now + (used >= burst ? burst * intervalMicros() : used * intervalMicros() + (long) rest);
     }
 
     /** Rounded up, so that the rate is never exceeded. */
