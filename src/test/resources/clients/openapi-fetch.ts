@@ -38,7 +38,10 @@ async function work(origin: string) {
 
   const queue = { path: { queue: name } }
   await api.PUT('/api/v1/queues/{queue}', { params: queue, body: { visibility: '1m' } })
-  const sent = await api.POST('/api/v1/queues/{queue}/messages', { params: queue, body: { invoice: 4711 } })
+  const sent = await api.POST('/api/v1/queues/{queue}/messages', {
+    params: { ...queue, query: { group: 'acme' } },
+    body: { invoice: 4711 },
+  })
   const received = await api.POST('/api/v1/queues/{queue}/receive', { params: queue, body: { wait: '10s' } })
   const messages = received.data!.messages
   strictEqual(messages.length, 1)

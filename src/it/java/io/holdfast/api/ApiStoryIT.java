@@ -43,7 +43,7 @@ class ApiStoryIT {
     }
 
     @Test
-    void theExamplesCanBeFollowedInOrder() throws InterruptedException {
+    void theExamplesCanBeFollowedInOrder() {
         new ApiStory(launcher.httpPort(1)).follow(PAUSE);
     }
 }

@@ -74,6 +74,13 @@ public final class ApiAnswers {
         return wrong;
     }
 
+    /** Returns the differences between a value and a schema of the document. */
+    public List<String> violations(JsonNode schema, JsonNode value) {
+        var wrong = new ArrayList<String>();
+        check("", schema, value, wrong);
+        return wrong;
+    }
+
     private static String type(Map<String, List<String>> headers) {
         return headers.entrySet().stream()
                 .filter(header -> HttpHeaders.CONTENT_TYPE.equalsIgnoreCase(header.getKey()))
@@ -161,7 +168,7 @@ public final class ApiAnswers {
                     }
                 }
                 case "anyOf" -> {
-                    if (word.getValue().valueStream().noneMatch(one -> isValid(one, value))) {
+                    if (word.getValue().valueStream().noneMatch(one -> violations(one, value).isEmpty())) {
                         wrong.add("%s is none of %s but %s".formatted(where, word.getValue(), value));
                     }
                 }
@@ -177,12 +184,6 @@ public final class ApiAnswers {
                 }
             }
         }
-    }
-
-    private boolean isValid(JsonNode schema, JsonNode value) {
-        var wrong = new ArrayList<String>();
-        check("", schema, value, wrong);
-        return wrong.isEmpty();
     }
 
     private void checkFields(String where, JsonNode schema, JsonNode value, List<String> wrong) {

@@ -1,12 +1,13 @@
 package io.holdfast.web;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
+import java.util.Optional;
+import org.springframework.web.util.UriComponentsBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -18,27 +19,50 @@ import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Runs the numbered examples of the OpenAPI document in order. Generated values, such as sessions and tokens, are taken from
- * the responses and replace those in later examples.
+ * Runs the numbered examples of the OpenAPI document in order, with the values that Swagger UI prefills. Generated
+ * values, such as sessions and tokens, are taken from the responses and replace those in later examples.
  */
 public final class ApiStory {
 
-    private record Step(
-            String method, String path, List<JsonNode> parameters, JsonNode request, int status, JsonNode answer) {}
+    /** @param name the key of the example, in the request as well as in the response */
+    private record Step(String name, String method, String path, JsonNode operation, int status, JsonNode example) {
+
+        /** Swagger UI preselects the first media type. */
+        Optional<Map.Entry<String, JsonNode>> requestType() {
+            return operation.at("/requestBody/content").propertyStream().findFirst();
+        }
+    }
 
     private static final Pattern QUOTED = Pattern.compile("\"([0-9A-Za-z_-]+)\"");
 
-    /** Examples that list resources which this application does not have. */
-    private static final Set<String> NOTHING_HERE = Set.of("step-001", "step-014", "step-110");
+    /** A query parameter that the title of a step asks the reader to enter. */
+    private static final Pattern ENTERED = Pattern.compile("`(\\w+)=([^`]+)`");
+
+    /** Operations whose values depend on the installation or its load, and are checked only by their schema. */
+    private static final Set<String> VARYING = Set.of(
+            "getCaller",
+            "getCluster",
+            "getClusterCapacity",
+            "getClusterHistory",
+            "getClusterLoad",
+            "getPlacement",
+            "verifyCluster",
+            "getQueueHistory",
+            "getCacheHistory",
+            "listSessions",
+            "listCacheNodes",
+            "listCacheClients");
 
     private static final int POLLS_MAX = 100;
     private static final long POLL_MILLIS = 100;
 
     private final Http http;
+    private final JsonNode document;
     private final Map<String, String> real = new LinkedHashMap<>();
 
     public ApiStory(int port) {
         http = new Http(port);
+        document = http.get("/v3/api-docs").json();
     }
 
     /**
@@ -46,36 +70,33 @@ public final class ApiStory {
      *
      * @param pause the time between a request that waits and the poll of its ticket
      */
-    public void follow(Duration pause) throws InterruptedException {
-        var document = http.get("/v3/api-docs").json();
-        var contract = new ApiAnswers(document);
-        var story = story(document);
+    public void follow(Duration pause) {
+        var story = story();
         assertThat(story.keySet())
                 .as("steps are numbered without a gap")
                 .containsExactlyElementsOf(IntStream.rangeClosed(1, story.size())
                         .mapToObj("step-%03d"::formatted)
                         .toList())
                 .hasSizeGreaterThan(100);
-        var undeclared = new ArrayList<String>();
-        for (var one : story.entrySet()) {
-            var name = one.getKey();
-            var step = one.getValue();
-            if (step.path().contains("{ticket}")) {
-                Thread.sleep(pause);
-            }
-            var answer = settled(step);
+        assertAll(story.values().stream().map(step -> () -> check(step, pause)));
+    }
 
-            assertThat(answer.status()).as("%s: %s", name, answer.text()).isEqualTo(step.status());
-            compare(name, step.answer(), answer.json());
-            contract.violations(
-                            step.method(),
-                            path(step),
-                            answer.status(),
-                            answer.headers().map(),
-                            answer.text())
-                    .forEach(violation -> undeclared.add(name + ": " + violation));
+    private void check(Step step, Duration pause) throws InterruptedException {
+        if (step.path().contains("{ticket}")) {
+            Thread.sleep(pause);
         }
-        assertThat(undeclared).isEmpty();
+        var answer = settled(step);
+        var name = step.example().path("summary").asString() + ": " + answer.text();
+        assertThat(answer.status()).as(name).isEqualTo(step.status());
+        var expected = step.example().path("value");
+        if (VARYING.contains(step.operation().path("operationId").asString())) {
+            assertThat(answer.json().propertyNames()).as(name).containsAll(expected.propertyNames());
+        } else {
+            compare(name, expected, answer.json());
+        }
+        var violations = new ApiAnswers(document)
+                .violations(step.method(), path(step), answer.status(), answer.headers().map(), answer.text());
+        assertThat(violations).as(name).isEmpty();
     }
 
     /** Repeats a read until it matches the example: earlier steps may still take effect in the background. */
@@ -93,34 +114,41 @@ public final class ApiStory {
     }
 
     private Http.Answer send(Step step) {
-        var request = http.request(path(step))
-                .method(
-                        step.method().toUpperCase(Locale.ROOT),
-                        step.request().isMissingNode()
-                                ? BodyPublishers.noBody()
-                                : BodyPublishers.ofString(put(step.request().toString())));
-        return http.send(request.header("Content-Type", "application/json"));
+        var request = http.request(path(step));
+        var body = BodyPublishers.noBody();
+        if (step.requestType().isPresent()) {
+            var type = step.requestType().orElseThrow();
+            var example = type.getValue().path("examples").path(step.name()).path("value");
+            assertThat(example.isMissingNode())
+                    .withFailMessage("%s has no request of the type %s", step.name(), type.getKey())
+                    .isFalse();
+            request.header("Content-Type", type.getKey());
+            body = BodyPublishers.ofString(put(example.toString()));
+        }
+        prefilled(step, "header").forEach(request::header);
+        return http.send(request.method(step.method().toUpperCase(Locale.ROOT), body));
     }
 
     private String path(Step step) {
-        var path = step.path();
-        var query = new StringBuilder();
-        for (var parameter : step.parameters()) {
-            var example = parameter.path("example").asString(null);
-            if (example == null) {
-                continue;
-            }
-            var name = parameter.path("name").asString();
-            if (parameter.path("in").asString().equals("path")) {
-                path = path.replace("{" + name + "}", put(example));
-            } else {
-                query.append(query.isEmpty() ? '?' : '&')
-                        .append(name)
-                        .append('=')
-                        .append(put(example));
+        var query = prefilled(step, "query");
+        ENTERED.matcher(step.example().path("summary").asString())
+                .results()
+                .forEach(entered -> query.put(entered.group(1), put(entered.group(2))));
+        var uri = UriComponentsBuilder.fromPath(step.path());
+        query.forEach(uri::queryParam);
+        return uri.build(prefilled(step, "path")).toString();
+    }
+
+    /** The parameters in this part of the request that have an example or a default. */
+    private Map<String, String> prefilled(Step step, String location) {
+        var values = new LinkedHashMap<String, String>();
+        for (var parameter : ApiAnswers.parameters(document, step.operation())) {
+            var value = parameter.has("example") ? parameter.path("example") : parameter.at("/schema/default");
+            if (parameter.path("in").asString().equals(location) && !value.asString("").isEmpty()) {
+                values.put(parameter.path("name").asString(), put(value.asString()));
             }
         }
-        return path + query;
+        return values;
     }
 
     /** Replaces the generated values in the examples with those that the node actually returned. */
@@ -145,7 +173,7 @@ public final class ApiStory {
                 learn(field.getKey(), field.getValue(), actual.get(field.getKey()));
                 compare(name, field.getValue(), actual.get(field.getKey()));
             });
-        } else if (example.isArray() && !NOTHING_HERE.contains(name)) {
+        } else if (example.isArray()) {
             assertThat(actual.size()).as(name).isGreaterThanOrEqualTo(example.size());
             if (!example.isEmpty()) {
                 compare(name, example.get(0), actual.get(0));
@@ -166,33 +194,26 @@ public final class ApiStory {
         }
     }
 
-    private static Map<String, Step> story(JsonNode document) {
+    private Map<String, Step> story() {
         var story = new TreeMap<String, Step>();
-        document.path("paths")
-                .propertyStream()
-                .forEach(path -> path.getValue().propertyStream().forEach(method -> {
-                    var operation = method.getValue();
-                    var parameters = ApiAnswers.parameters(document, operation);
-                    operation
-                            .path("responses")
-                            .propertyStream()
-                            .forEach(response -> response.getValue()
-                                    .path("content")
-                                    .forEach(content -> content.path("examples")
-                                            .propertyStream()
-                                            .filter(example -> example.getKey().startsWith("step-"))
-                                            .forEach(example -> story.put(
-                                                    example.getKey(),
-                                                    new Step(
-                                                            method.getKey(),
-                                                            path.getKey(),
-                                                            parameters,
-                                                            operation.at(
-                                                                    "/requestBody/content/application~1json/examples/"
-                                                                            + example.getKey() + "/value"),
-                                                            Integer.parseInt(response.getKey()),
-                                                            example.getValue().path("value"))))));
-                }));
+        for (var path : document.path("paths").properties()) {
+            for (var method : path.getValue().properties()) {
+                addSteps(story, method.getKey(), path.getKey(), method.getValue());
+            }
+        }
         return story;
+    }
+
+    private static void addSteps(Map<String, Step> story, String method, String path, JsonNode operation) {
+        for (var response : operation.path("responses").properties()) {
+            int status = Integer.parseInt(response.getKey());
+            for (var content : response.getValue().path("content")) {
+                content.path("examples").forEachEntry((name, example) -> {
+                    if (name.startsWith("step-")) {
+                        story.put(name, new Step(name, method, path, operation, status, example));
+                    }
+                });
+            }
+        }
     }
 }

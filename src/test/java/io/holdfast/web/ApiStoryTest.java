@@ -25,7 +25,7 @@ class ApiStoryTest {
     }
 
     @Test
-    void theExamplesCanBeFollowedInOrder() throws InterruptedException {
+    void theExamplesCanBeFollowedInOrder() {
         story.follow(Duration.ZERO);
     }
 }

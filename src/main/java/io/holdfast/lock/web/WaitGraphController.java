@@ -55,7 +55,7 @@ class WaitGraphController {
             waiting, with the time until that owner's lease and session end. Unlike `/tickets/{ticket}`, this does \
             not claim a grant.""")
     ResponseEntity<Object> waitGraph(
-            @Parameter(description = "Only waits for locks whose name starts with this prefix", example = "demo")
+            @Parameter(description = "Only waits for locks whose name starts with this prefix")
                     @RequestParam(required = false)
                     @Nullable
                     String prefix,

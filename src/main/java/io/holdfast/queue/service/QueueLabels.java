@@ -36,9 +36,13 @@ public final class QueueLabels {
 
     /** Returns the label of the next queue {@linkplain #byPrecedence by precedence}. */
     String assign(QueueDefinition queue, List<ShardFigures> shards) {
+        return assign(queue, shards.stream().anyMatch(QueueLabels::needsAttention));
+    }
+
+    String assign(QueueDefinition queue, boolean needsAttention) {
         if (regularLeft > 0 && !isTemporary(queue)) {
             regularLeft--;
-        } else if (reserveLeft > 0 && shards.stream().anyMatch(QueueLabels::needsAttention)) {
+        } else if (reserveLeft > 0 && needsAttention) {
             reserveLeft--;
         } else {
             return isTemporary(queue) ? NamedGauges.TEMPORARY : NamedGauges.OTHERS;

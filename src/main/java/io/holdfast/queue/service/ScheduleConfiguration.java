@@ -1,5 +1,8 @@
 package io.holdfast.queue.service;
 
+import java.util.HashMap;
+import io.holdfast.web.MonitoringProperties;
+import java.util.ArrayList;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.NodeChannels;
 import io.holdfast.cluster.NodeRuntime;
@@ -34,13 +37,39 @@ class ScheduleConfiguration {
     }
 
     @Bean
-    PeriodicTask scheduleMeters(ShardRouter shardRouter, MeterRegistry meters, NodeRuntime runtime) {
+    PeriodicTask scheduleMeters(
+            CoordinationGroup coordinationGroup,
+            ShardRouter shardRouter,
+            MeterRegistry meters,
+            MonitoringProperties monitoring,
+            NodeRuntime runtime) {
         var gauges = gauges(meters, runtime.clock());
-        return new PeriodicTask(
-                "schedule-meters",
-                QueueMeters.PAUSE,
-                () -> gauges.update(ScheduleOperations.scan(
-                        shardRouter.groups(), (group, query) -> group.leads() ? group.askLocal(query) : null)));
+        return new PeriodicTask("schedule-meters", QueueMeters.PAUSE, () -> {
+            var byQueue = ScheduleOperations.scan(
+                    shardRouter.groups(), (group, query) -> group.leads() ? group.askLocal(query) : null);
+            var labels = new QueueLabels(monitoring.queuesMax());
+            var byLabel = new HashMap<String, List<ScheduleRow>>();
+            for (var queue : QueueLabels.byPrecedence(coordinationGroup)) {
+                var rows = byQueue.get(queue.queue().value());
+                if (rows != null) {
+                    var label = labels.assign(queue, rows.stream().anyMatch(row -> needsAttention(row, runtime.clock())));
+                    byLabel.computeIfAbsent(label, _ -> new ArrayList<>()).addAll(rows);
+                }
+            }
+            gauges.updateTagged(byLabel);
+        });
+    }
+
+    private static boolean needsAttention(ScheduleRow row, InstantSource clock) {
+        return isSkipping(row) || latenessMillis(row, clock) > QueueMeters.PAUSE.toMillis();
+    }
+
+    private static boolean isSkipping(ScheduleRow row) {
+        return !row.status().paused() && row.status().history().consecutiveSkips() > 1;
+    }
+
+    private static long latenessMillis(ScheduleRow row, InstantSource clock) {
+        return row.status().paused() ? 0 : Math.max(0, clock.millis() - row.status().due());
     }
 
     /** @param clock the node's own clock, which also reveals a delay that the clocks of other nodes cause */
@@ -51,11 +80,11 @@ class ScheduleConfiguration {
                 "holdfast.schedules.skipping",
                 "Active schedules that have skipped their last two occurrences",
                 null,
-                row -> !row.status().paused() && row.status().history().consecutiveSkips() > 1 ? 1 : 0);
+                row -> isSkipping(row) ? 1 : 0);
         gauges.longest(
                 "holdfast.schedule.lateness",
                 "How long the most overdue occurrence has waited",
-                row -> row.status().paused() ? 0 : Math.max(0, clock.millis() - row.status().due()));
+                row -> latenessMillis(row, clock));
         gauges.sums(
                 "holdfast.schedule.occurrences",
                 "Occurrences of the existing schedules, by outcome",

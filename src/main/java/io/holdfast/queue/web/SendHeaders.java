@@ -7,7 +7,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Declares the headers of {@link SendOptions} on an operation. */
+/** Declares the headers and query parameters of {@link SendOptions} on an operation. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 @Parameter(
@@ -36,4 +36,10 @@ import java.lang.annotation.Target;
         in = ParameterIn.HEADER,
         description = "Time to live, starting when the message becomes available, such as 1d")
 @Parameter(name = SendOptions.ATTRIBUTE, in = ParameterIn.HEADER, hidden = true)
+@Parameter(name = "group", in = ParameterIn.QUERY, description = "Alternative to " + SendOptions.GROUP)
+@Parameter(name = "deduplicationId", in = ParameterIn.QUERY, description = "Alternative to " + SendOptions.DEDUPLICATION_ID)
+@Parameter(name = "priority", in = ParameterIn.QUERY, description = "Alternative to " + SendOptions.PRIORITY)
+@Parameter(name = "delay", in = ParameterIn.QUERY, description = "Alternative to " + SendOptions.DELAY)
+@Parameter(name = "deliverAt", in = ParameterIn.QUERY, description = "Alternative to " + SendOptions.DELIVER_AT)
+@Parameter(name = "ttl", in = ParameterIn.QUERY, description = "Alternative to " + SendOptions.TTL)
 @interface SendHeaders {}

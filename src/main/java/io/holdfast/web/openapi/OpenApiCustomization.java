@@ -54,8 +54,8 @@ final class OpenApiCustomization implements OpenApiCustomizer {
             * **Durations** are written `500ms`, `30s`, `2m`, `1h` or ISO-8601 in requests, and are whole milliseconds in \
             responses. Tokens, terms, tickets and versions are strings, because they have 64 bits.
             * **Problems** are `application/problem+json` with a stable `code`.
-            * **Examples** are numbered across all operations and can be followed in order; replace the session, token \
-            and ticket by those that you received.""";
+            * **Examples** are numbered across all operations and can be followed in order; replace sessions, \
+            tokens, tickets, ids and receipts by those that you received.""";
 
     private final ApiOrder order;
     private final ProblemCatalog catalog;
@@ -217,6 +217,9 @@ final class OpenApiCustomization implements OpenApiCustomizer {
     private static void straighten(Parameter parameter) {
         if (parameter.get$ref() != null) {
             return;
+        }
+        if (Boolean.FALSE.equals(parameter.getRequired())) {
+            parameter.setRequired(null); // the default
         }
         if (parameter.getSchema() == null) {
             parameter.setSchema(new StringSchema());

@@ -35,18 +35,24 @@ record OperationText(
      *
      * @param step its position in the tutorial, which a test follows from the first to the last step; null for an example that
      *     needs more than a cluster
-     * @param title what the request does
+     * @param needs what an example without a step requires, such as "a Redis mirror"
+     * @param title what the request does; query parameters that are not prefilled appear as {@code `name=value`}
      * @param request the request body; null if there is none
      */
     record Sample(
-            @Nullable Integer step, String title, @Nullable Object request, int status, Object response) {
+            @Nullable Integer step,
+            @Nullable String needs,
+            String title,
+            @Nullable Object request,
+            int status,
+            Object response) {
 
         String name() {
             return step == null ? "example" : "step-%03d".formatted(step);
         }
 
         String summary() {
-            return step == null ? title : step + ". " + title;
+            return (step == null ? "" : step + ". ") + title + (needs == null ? "" : " (needs " + needs + ")");
         }
     }
 
