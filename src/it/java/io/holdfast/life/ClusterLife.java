@@ -37,6 +37,7 @@ final class ClusterLife implements AutoCloseable {
     private static final Duration RECOVERY_MAX = Duration.ofSeconds(15);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration LEADERSHIP_WAIT = Duration.ofSeconds(20);
+    private static final String SCHEDULED_QUEUE = Deployment.queueIn(Deployment.DATA_GROUPS.getLast(), "ticks");
     private static final ClusterReport NO_REPORT = new ClusterReport(MissingNode.getInstance());
     private static final Pattern REFUSAL = Pattern.compile("verdict=(DIVERGED|DISPUTED)|waits for .* before it votes");
     private static final Pattern DELETE_ADVICE =
@@ -219,7 +220,7 @@ final class ClusterLife implements AutoCloseable {
                 () -> deployment.put("/queues/" + queue, subscription),
                 created -> created.path("pendingShards").isEmpty()));
         DeliveryLimits.create(deployment);
-        schedule = new ScheduleAudit(deployment, Deployment.queueIn(Deployment.DATA_GROUPS.getLast(), "ticks"));
+        schedule = new ScheduleAudit(deployment, SCHEDULED_QUEUE);
         traffic.useNewFeatures();
         usesNewFeatures = true;
     }
@@ -276,6 +277,13 @@ final class ClusterLife implements AutoCloseable {
         observe(LEADERSHIP_WAIT, () -> new ClusterReport(deployment.get("/cluster")).leadsDataGroup(node));
         canaries.check(deployment, node, Deployment.GROUPS);
         WallClocks.writeOffset(deployment.processes, node, Duration.ZERO);
+        if (usesNewFeatures && report.members(Deployment.COORDINATION).equals(List.of(node))) {
+            // The clock of a sole voter is a majority, so the schedule has run ahead. A restart ends the skew at once.
+            restart(node);
+            awaitReadiness();
+            deployment.delete("/queues/" + SCHEDULED_QUEUE);
+            schedule = new ScheduleAudit(deployment, SCHEDULED_QUEUE);
+        }
     }
 
     private void blockLeader() {

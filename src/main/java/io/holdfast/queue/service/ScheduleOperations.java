@@ -154,9 +154,7 @@ public final class ScheduleOperations {
             throw new FeatureMissingException("schedules are accepted once every node runs this version");
         }
         ScheduleProblems.requireSupport(settings);
-        if (definition.message().hasPriorityInGroup() && settings.hasOrderedGroups()) {
-            throw ProblemException.badRequest(QueueSettings.ORDERED_GROUPS);
-        }
+        RequestInput.valid(() -> settings.checkPriority(definition.message()));
     }
 
     public ScheduleChanged define(
