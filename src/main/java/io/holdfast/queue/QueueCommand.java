@@ -27,6 +27,7 @@ public sealed interface QueueCommand extends MessagingCommand {
      *     same name
      * @param version version of the settings in the catalog
      * @param storedLevel with the two flags, the {@link StoredLevel} of {@link #level}
+     * @param sequenceMin keeps the ids and fences of a recreated queue above those of its predecessors; otherwise 0
      */
     record Configure(
             Shard shard,
@@ -35,7 +36,8 @@ public sealed interface QueueCommand extends MessagingCommand {
             QueueSettings settings,
             @Since(FeatureBound.REVISED_RULES) boolean revised,
             @Since(FeatureBound.RECLAMATION) boolean extended,
-            @Since(FeatureBound.ISOLATION) int storedLevel)
+            @Since(FeatureBound.ISOLATION) int storedLevel,
+            @Since(FeatureBound.ISOLATION) long sequenceMin)
             implements QueueCommand {
 
         public Configure(Shard shard, long birth, long version, QueueSettings settings) {
@@ -50,7 +52,12 @@ public sealed interface QueueCommand extends MessagingCommand {
                     settings,
                     level >= FeatureBound.REVISED_RULES,
                     level >= FeatureBound.RECLAMATION,
-                    StoredLevel.encode(level));
+                    StoredLevel.encode(level),
+                    0);
+        }
+
+        public Configure startingAt(long sequence) {
+            return new Configure(shard, birth, version, settings, revised, extended, storedLevel, sequence);
         }
 
         /** The feature level whose rules the shard follows from now on, whatever the version. */

@@ -3,7 +3,6 @@ package io.holdfast.queue;
 import io.holdfast.core.Bounds;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.NameSyntax;
-import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,7 +18,7 @@ public final class Subject {
     private static final int WORDS_MAX = 63;
 
     /** The positions of each word, as a bit set. */
-    private final Map<String, BigInteger> positions = new TreeMap<>();
+    private final Map<String, long[]> positions = new TreeMap<>();
 
     private final int length;
 
@@ -27,22 +26,49 @@ public final class Subject {
         var words = words(text);
         length = words.size();
         for (int i = 0; i < length; i++) {
-            positions.merge(words.get(i), BigInteger.ZERO.setBit(i), BigInteger::or);
+            positions.computeIfAbsent(words.get(i), _ -> newBitSet())[i / Long.SIZE] |= 1L << i;
         }
     }
 
     /** Whether the subject matches the {@link #words} of a pattern. Takes one step per word of the pattern. */
     public boolean matches(List<String> pattern) {
         // Bit n is set if the pattern so far can match the first n words.
-        var matched = BigInteger.ONE;
-        for (int i = 0; i < pattern.size() && matched.signum() != 0; i++) {
-            matched = switch (pattern.get(i)) {
-                case ANY_WORDS -> matched.or(matched.negate());
-                case ONE_WORD -> matched.shiftLeft(1);
-                default -> matched.and(positions.getOrDefault(pattern.get(i), BigInteger.ZERO)).shiftLeft(1);
-            };
+        var matched = newBitSet();
+        matched[0] = 1;
+        for (var word : pattern) {
+            switch (word) {
+                case ANY_WORDS -> fillFromLowestBit(matched);
+                case ONE_WORD -> advance(matched, matched);
+                default -> {
+                    var places = positions.get(word);
+                    if (places == null) {
+                        return false;
+                    }
+                    advance(matched, places);
+                }
+            }
         }
-        return matched.testBit(length);
+        return (matched[length / Long.SIZE] >>> length & 1) != 0;
+    }
+
+    private long[] newBitSet() {
+        return new long[length / Long.SIZE + 1];
+    }
+
+    private static void fillFromLowestBit(long[] bits) {
+        for (int i = 0; i < bits.length; i++) {
+            bits[i] = i > 0 && bits[i - 1] != 0 ? -1 : -Long.lowestOneBit(bits[i]);
+        }
+    }
+
+    /** Keeps the bits that are in the mask, and shifts them up by one. */
+    private static void advance(long[] bits, long[] mask) {
+        long carry = 0;
+        for (int i = 0; i < bits.length; i++) {
+            long kept = bits[i] & mask[i];
+            bits[i] = kept << 1 | carry;
+            carry = kept >>> (Long.SIZE - 1);
+        }
     }
 
     public static List<String> words(String text) {

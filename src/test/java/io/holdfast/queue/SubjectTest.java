@@ -46,6 +46,16 @@ class SubjectTest {
     }
 
     @Test
+    void subjectMayHaveAnyNumberOfWords() {
+        for (int words = 1; words < 200; words++) {
+            var subject = "a.".repeat(words) + "b.c.d";
+
+            assertThat(List.of("#", "a.#.b.*.d", "#.b.#.d.#")).allMatch(pattern -> matches(pattern, subject));
+            assertThat(List.of("*", "#.b.d", "#.d.*", "#.c.#.b.#")).noneMatch(pattern -> matches(pattern, subject));
+        }
+    }
+
+    @Test
     void valuesThatLevel6RejectsRequireLevel7() {
         assertThat(List.of("", "eu.de.paid")).map(Subject::featureLevel).containsOnly(6);
         assertThat(List.of("a.", "a*", "a\n", "a".repeat(256), "a.".repeat(63) + "a"))

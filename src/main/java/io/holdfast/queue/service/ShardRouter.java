@@ -246,10 +246,10 @@ public final class ShardRouter {
 
     /** Creates a shard or updates its settings. */
     void configure(QueueDefinition queue, Shard shard) {
-        if (coordinationGroup.readLocal(CATALOG, (catalog, _) -> catalog.mayHavePredecessor(queue.queue()))) {
-            ShardSuccession.prepare(this, queue, shard);
-        }
-        propose(queue, configuration(queue, shard));
+        boolean isRecreated =
+                coordinationGroup.readLocal(CATALOG, (catalog, _) -> catalog.mayHavePredecessor(queue.queue()));
+        long first = isRecreated ? ShardSuccession.firstSequence(this, queue, shard) : 0;
+        propose(queue, configuration(queue, shard).startingAt(first));
     }
 
     /** The command that gives a shard the queue's settings, and the newest rules that all nodes support. */

@@ -1,12 +1,10 @@
 package io.holdfast.queue.service;
 
 import io.holdfast.cluster.DataGroup;
-import io.holdfast.core.Request;
 import io.holdfast.queue.QueueCommand.Drop;
 import io.holdfast.queue.QueueQuery.ListShards;
 import io.holdfast.queue.Shard;
 import io.holdfast.queue.catalog.QueueDefinition;
-import io.holdfast.session.SessionCommand.AdvanceSequence;
 import java.util.Collections;
 
 /**
@@ -17,17 +15,16 @@ final class ShardSuccession {
 
     private ShardSuccession() {}
 
-    /** Advances the group of a shard beyond all other groups, unless the shard exists already. */
-    static void prepare(ShardRouter router, QueueDefinition queue, Shard shard) {
+    /** The highest sequence of the other groups, at which a new shard must start; 0 if the shard exists already. */
+    static long firstSequence(ShardRouter router, QueueDefinition queue, Shard shard) {
         var target = router.groupOf(queue, shard);
         var others = router.groups().stream().filter(group -> !group.equals(target)).toList();
         if (others.isEmpty() || exists(target, shard, queue.birth())) {
-            return;
+            return 0;
         }
         // A predecessor that has missed its deletion must not issue numbers after the sequence has been read.
         var drop = new Drop(shard, queue.birth() - 1);
-        long highest = Collections.max(router.each(others, group -> ShardRouter.propose(group, drop).sequence()));
-        target.submit(new Request(null, 0, null, new AdvanceSequence(highest)));
+        return Collections.max(router.each(others, group -> ShardRouter.propose(group, drop).sequence()));
     }
 
     private static boolean exists(DataGroup group, Shard shard, long birth) {
