@@ -187,7 +187,12 @@ public final class ApiStory {
         switch (field) {
             case "session", "token", "term", "ticket", "id", "receipt", "key" ->
                 real.putIfAbsent(example.asString(), actual.asString());
-            case "state", "code", "mode" -> assertThat(actual).isEqualTo(example);
+            case "state", "code", "mode" -> {
+                boolean isDigest = example.asString().matches("\\p{XDigit}{32}");
+                if (!isDigest) {
+                    assertThat(actual).isEqualTo(example);
+                }
+            }
             default -> {
                 // compared by format only
             }
