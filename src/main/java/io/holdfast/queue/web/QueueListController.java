@@ -62,17 +62,17 @@ class QueueListController {
 
     private final CoordinationGroup coordinationGroup;
     private final QueueSummaries summaries;
-    private final QueueRanking ranking;
+    private final QueueRanker ranker;
     private final ParallelCalls parallelCalls;
 
     QueueListController(
             CoordinationGroup coordinationGroup,
             QueueSummaries summaries,
-            QueueRanking ranking,
+            QueueRanker ranker,
             ParallelCalls parallelCalls) {
         this.coordinationGroup = coordinationGroup;
         this.summaries = summaries;
-        this.ranking = ranking;
+        this.ranker = ranker;
         this.parallelCalls = parallelCalls;
     }
 
@@ -140,7 +140,7 @@ class QueueListController {
     private QueuePageView sortedPage(
             List<QueueDefinition> queues, QueueOrder order, QueueOrder.@Nullable Position before, int rows, boolean stats) {
         var statistic = order.statistic();
-        var values = statistic == null ? QueueRanking.Measurement.NONE : ranking.measure(queues, statistic);
+        var values = statistic == null ? QueueRanker.Measurement.NONE : ranker.measure(queues, statistic);
         var sorted = new TreeMap<QueueOrder.Position, QueueDefinition>(order.comparator());
         queues.forEach(queue -> sorted.put(order.position(queue, values.of(queue)), queue));
         var rest = before == null ? sorted : sorted.tailMap(order.advance(before, sorted.keySet()), false);

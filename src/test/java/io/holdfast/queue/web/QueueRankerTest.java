@@ -20,9 +20,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests the ranking on a node that lacks a replica, and asks the leader instead. */
+/** Tests the ranker on a node that lacks a replica, and asks the leader instead. */
 @EdgeTest
-class QueueRankingTest {
+class QueueRankerTest {
 
     /** Answers as a node that has a replica of the group. */
     private static final class LeaderMessenger implements NodeMessenger {
@@ -67,16 +67,16 @@ class QueueRankingTest {
         var queue = router.existing(name);
         var level = new SwitchableFeatureLevel();
         var queries = new NodeQueries(coordination, level, _ -> new LeaderMessenger(groups.group(1)));
-        var ranking = new QueueRanking(coordination, router, queries);
+        var ranker = new QueueRanker(coordination, router, queries);
         groups.group(1).beHere(false);
         try {
-            var complete = ranking.measure(List.of(queue), QueueStatistic.READY);
+            var complete = ranker.measure(List.of(queue), QueueStatistic.READY);
 
             assertThat(complete.of(queue)).isEqualTo(12);
             assertThat(new QueueSummaries(router).of(queue, complete.remoteGroups()).ready()).isEqualTo(12);
 
             level.set(false);
-            var duringUpgrade = ranking.measure(List.of(queue), QueueStatistic.READY);
+            var duringUpgrade = ranker.measure(List.of(queue), QueueStatistic.READY);
 
             assertThat(duringUpgrade.of(queue)).isLessThan(12);
             assertThat(duringUpgrade.unavailableGroups()).containsExactly("data-1");

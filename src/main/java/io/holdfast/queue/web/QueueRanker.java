@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 /** Measures one statistic of many queues, with at most one request for each data group that has no local replica. */
 @Component
-final class QueueRanking {
+final class QueueRanker {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -47,7 +47,7 @@ final class QueueRanking {
     private final ShardRouter shardRouter;
     private final NodeQueries.NodeQuery<LocalValues> query;
 
-    QueueRanking(CoordinationGroup coordinationGroup, ShardRouter shardRouter, NodeQueries queries) {
+    QueueRanker(CoordinationGroup coordinationGroup, ShardRouter shardRouter, NodeQueries queries) {
         this.coordinationGroup = coordinationGroup;
         this.shardRouter = shardRouter;
         query = queries.register(
