@@ -142,7 +142,7 @@ final class ScheduleDefinitions implements ScheduleSection {
                 }
                 boolean wasPaused = current != null && current.status().paused();
                 Boolean paused = Objects.requireNonNullElse(requested.paused(), wasPaused);
-                return format(definition, paused || wasPaused ? paused : null);
+                return format(definition, (paused || wasPaused) ? paused : null);
             };
         }
 
