@@ -216,8 +216,8 @@ export class Queue<T = unknown> extends Destination {
     const { signal, ...filter } = known(options, "group", "reason", "perSecond", "ids", "signal");
     const { transport } = this.context;
     const path = `${this.path}/redrive`;
-    const started = await this.#change<{ task?: string; redriven: number }>("POST", path, { signal }, members(filter));
-    if (!started.task) return started.redriven;
+    const started = await this.#change<{ task: string; redriven: number }>("POST", path, { signal }, members(filter));
+    if (filter.ids) return started.redriven;
     for (;;) {
       const request: Request = { method: "GET", path, query: { task: started.task } };
       const { state, redriven } = await transport.json<{ state: string; redriven: number }>(request, signal);
