@@ -40,7 +40,7 @@ export const CHARTS = {
   grantTime: {title: 'Time to acquire a lock', format: latency, lines: {mean: sample => sample('lockGrantMillisPerSecond') / sample('lockGrantsPerSecond')}},
   backlog: {title: 'Messages', lines: {ready: 'messagesReady', dead: 'messagesDead', 'in flight': 'messagesInFlight'}},
   messageRates: {title: 'Messages per second', lines: {sent: 'messagesSentPerSecond', failed: 'messagesFailedPerSecond', acked: 'messagesAckedPerSecond'}},
-  oldestMessage: {title: 'Oldest receivable message', format: latency, lines: {age: 'oldestReadyMillis'}},
+  oldestMessage: {title: 'Oldest waiting message', format: latency, lines: {receivable: 'oldestReadyMillis', blocked: 'oldestBlockedMillis'}},
   cacheReads: {title: 'Cache reads per second', lines: {hits: 'cacheHitsPerSecond', misses: 'cacheMissesPerSecond'}},
   cacheWrites: {title: 'Changes per second', lines: {writes: 'cacheWritesPerSecond', evictions: 'cacheEvictionsPerSecond'}},
   cacheSize: {title: 'Size', format: bytes, lines: {used: 'cacheBytes'}},

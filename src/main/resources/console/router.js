@@ -18,7 +18,7 @@ export const NAVIGATION = {
   waits: () => hasRole('reader', 'lock'),
   sessions: () => true,
   queues: readsSome('queue'),
-  topics: readsSome('queue'),
+  topics: readsSome('topic'),
   caches: readsSome('cache'),
   semaphores: readsSome('semaphore'),
   elections: readsSome('election'),

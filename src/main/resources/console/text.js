@@ -29,6 +29,9 @@ export function bytes(count) {
 /** @param {number} count */
 export const number = count => count.toLocaleString('en');
 
+/** "3 MiB of 4 MiB". @param {{used: number, max: number, unit: string}} limit */
+export const usage = ({used, max, unit}) => [used, max].map(unit === 'bytes' ? bytes : number).join(' of ');
+
 /** "1 lock", "2 locks". @param {number} count @param {string} noun @param {string} [plural] */
 export const counted = (count, noun, plural = `${noun}s`) => `${number(count)} ${count === 1 ? noun : plural}`;
 

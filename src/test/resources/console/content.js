@@ -9,6 +9,8 @@ await send('PUT', '/queues/console.jobs', {failuresMax: 1});
 await send('POST', '/queues/console.jobs/messages', {to: text});
 const {messages: [{receipt}]} = await send('POST', '/queues/console.jobs/receive', {consumer: 'console', wait: '5s'});
 await send('POST', `/queues/console.jobs/receipts/${receipt}/fail`, {reason: text});
+await send('POST', '/queues/console.jobs/messages/batch', {messages: [{text, group: '<b>g</b>', delay: '1h'}]});
+await send('PUT', '/queues/console.jobs/schedules/yearly', {cron: '@yearly', message: {text}});
 await send('PUT', '/caches/console.users', {});
 await send('PUT', `/caches/console.users/entries/${encodeURIComponent('<b>a/b</b>')}`, text);
 await send('PUT', '/semaphores/console.exports', {permits: 2});

@@ -96,6 +96,8 @@ interface Column {
   /** Whether there is something to show. */
   has(row: any): boolean;
   figure?: boolean;
+  /** Cannot be sorted by. */
+  fixed?: boolean;
 }
 
 /** The name of a field, or what to show. */
@@ -108,6 +110,8 @@ interface RowSource {
   field: string;
   query: Query;
   columns: Column[];
+  /** If the API sorts and searches: its sort key for each column head. */
+  sortKeys?: Record<string, string>;
   /** The largest page that the API returns. */
   limitMax?: number;
   /** Adds what the columns need and the list lacks. */
@@ -119,10 +123,12 @@ interface RowPage {
   cursor?: string;
   /** The number of rows scanned, if there are more. */
   truncatedAt?: number;
+  /** The data groups that the API's order does not include. */
+  missing?: string[];
 }
 
 /** A page that lists all resources of one kind. */
-interface Listing extends Pick<RowSource, 'columns' | 'limitMax' | 'complete'> {
+interface Listing extends Pick<RowSource, 'columns' | 'sortKeys' | 'limitMax' | 'complete'> {
   /** Its plural is the title, the path, and the field of the response. */
   kind: string;
   none?: string | (() => string);
@@ -132,6 +138,30 @@ interface Listing extends Pick<RowSource, 'columns' | 'limitMax' | 'complete'> {
   above?(): any;
   /** Query parameters in addition to the filters. */
   query?: Query;
+}
+
+/** The queues and limits that may need attention. */
+interface Findings {
+  /** By statistic: the queues with the highest values. */
+  queues: Record<string, any[]>;
+  floods: {queue: string, group: string, ready: number}[];
+  limits: any[];
+  /** Why the findings are incomplete. */
+  problem?: string;
+}
+
+interface Alert {
+  /** The Prometheus rule, if there is one, without its prefix. */
+  name?: string;
+  /** A sentence without its full stop; with a resource, the part after its name. */
+  text: string;
+  critical?: boolean;
+  kind?: string;
+  resource?: string;
+  /** The filters of the resource's page. */
+  query?: Query;
+  /** The column that finds the affected queues that are not named. */
+  moreBy?: string;
 }
 
 /** A node's metrics at one point in time. */

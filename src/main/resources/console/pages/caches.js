@@ -45,6 +45,20 @@ const clear = cache => ({
   },
 });
 
+/** @param {string} cache @param {string} [prefix] @returns {Question} */
+const deleteByPrefix = (cache, prefix) => ({
+  title: 'Delete entries by prefix',
+  text: 'This deletes every entry whose key starts with the prefix, and cannot be undone.',
+  fields: [{id: 'prefix', label: 'Prefix', value: prefix, required: true}],
+  name: cache,
+  verb: 'Delete entries',
+  danger: true,
+  run: async values => {
+    const {deleted, more} = await call('DELETE', path`/caches/${cache}/entries`, {query: {prefix: values.prefix}});
+    return `${counted(deleted, 'entry', 'entries')} deleted${more ? '; repeat this to delete the rest' : ''}.`;
+  },
+});
+
 /** @param {string} cache */
 const entryColumns = cache => [
   text('Key', one => html`<${Link} to=${['caches', cache, one.key]} />`), text('State', 'state'), numeric(String)('Version', 'version'), size('Size', 'bytes'),
@@ -77,8 +91,9 @@ const one = {
     return {of, settings, stats, past, page, values, clients: leases?.clients};
   },
 
-  toolbar: ({settings, stats}, {names: [name]}) => html`
-    ${hasRole('writer', 'cache', name) && html`<${Action} action=${writeEntry(name)} primary>Write entry<//><${Action} action=${editResource('cache', settings)}>Edit settings<//>`}
+  toolbar: ({settings, stats}, {names: [name], query: {prefix}}) => html`
+    ${hasRole('writer', 'cache', name) && html`<${Action} action=${writeEntry(name)} primary>Write entry<//><${Action} action=${editResource('cache', settings)}>Edit settings<//>
+      ${settings.backing === 'none' && html`<${Action} action=${deleteByPrefix(name, prefix)}>Delete by prefix<//>`}`}
     ${hasRole('operator', 'cache', name) && html`<${Action} action=${clear(name)}>Clear<//>
       <${Action} action=${deleteResource('cache', settings, counted(stats.entries, 'entry', 'entries'))} />`}`,
 

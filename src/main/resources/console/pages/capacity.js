@@ -1,6 +1,6 @@
 // The usage of each limit, with its largest consumer.
 
-import {bytes, number} from '../text.js';
+import {usage} from '../text.js';
 import {Bar, html, Mark} from '../parts/basics.js';
 import {List, numeric, text} from '../parts/table.js';
 
@@ -9,7 +9,7 @@ const REPORT = '/cluster/capacity';
 const COLUMNS = [
   text('Limit', row => row.warning ? html`<${Mark} kind="warn">${row.limit}<//>` : row.limit),
   numeric(value => html`<${Bar} value=${value} max=${100}>${value} %<//>`)('Full', 'percent'),
-  text('Used', row => [row.used, row.max].map(row.unit === 'bytes' ? bytes : number).join(' of ')),
+  text('Used', usage),
   text('Largest consumer', 'consumer'), text('Node', 'node'), text('Reclaimed by', 'reclaimedBy'),
 ];
 

@@ -1,12 +1,13 @@
 // The first page: health, totals and history of the cluster. Needs no majority.
 
-import {alerts} from '../alerts.js';
+import {nodeAlerts, resourceAlerts} from '../alerts.js';
 import {CHARTS, hitShare, latestSample, orDash, readHistory} from '../history.js';
 import {samples} from '../metrics.js';
 import {NAVIGATION} from '../router.js';
 import {app, hasRole} from '../state.js';
+import {Survey} from '../survey.js';
 import {bytes, counted, decimal, percent} from '../text.js';
-import {here, html, Mark, Tiles, to} from '../parts/basics.js';
+import {here, html, Link, Mark, Tiles, to, Warning} from '../parts/basics.js';
 import {Charts} from '../parts/charts.js';
 import {filter} from '../parts/filters.js';
 import {hasLabels, margin, membersOf, Nodes, RaftGroups, Rebalancing, Zones} from './topology.js';
@@ -43,14 +44,19 @@ function totals(sample) {
   ];
 }
 
-/** The alerts, each linked to its remedy, and the server's advice. @param {{cluster: any, latest: SampleValues}} props */
-function Alerts({cluster, latest}) {
-  const raised = alerts(cluster, samples, latest);
-  const advice = [...cluster.survives?.warnings ?? [], cluster.links?.advice].filter(Boolean);
-  return raised.length + advice.length > 0 && html`<section aria-label="Alerts" class=${raised.some(([,, critical]) => critical) ? 'alerts critical' : 'alerts'}>
-    ${raised.map(([alert, details, critical]) => html`<p><${Mark} kind=${critical ? 'bad' : 'warn'}>
-      <a href=${to(['help', alert])} title="Show the remedy">Holdfast${alert}</a><//>: ${details}</p>`)}
-    ${advice.map(sentence => html`<p><${Mark} kind="warn">${sentence}<//></p>`)}</section>`;
+/** One sentence, with links to its queue or other resource, and to the remedy. @param {Alert} alert */
+const Sentence = ({name, text, critical, kind, resource, query, moreBy}) => html`<p><${Mark} kind=${critical ? 'bad' : 'warn'}>
+  ${resource && html`The ${kind} <${Link} to=${[`${kind}s`, resource]} query=${query} /> `}${text}.<//>
+  ${moreBy && html` <${Link} to=${['queues']} query=${{sort: `-${moreBy}`}}>More queues are affected.<//>`}
+  ${name && html` <small><a href=${to(['help', name])} title="Show the remedy">Holdfast${name}</a></small>`}</p>`;
+
+/** The alerts and the server's advice. @param {{cluster: any, findings?: Findings}} props */
+function Alerts({cluster, findings}) {
+  const raised = [...nodeAlerts(cluster, samples), ...findings ? resourceAlerts(findings) : []];
+  const advice = [findings?.problem && `Not all queues and limits could be checked: ${findings.problem}`, ...cluster.survives?.warnings ?? [], cluster.links?.advice].filter(Boolean);
+  return html`${raised.length + advice.length > 0 && html`<section aria-label="Alerts" class=${raised.some(({critical}) => critical) ? 'alerts critical' : 'alerts'}>
+    ${raised.map(Sentence)}${advice.map(sentence => html`<${Warning}>${sentence}<//>`)}</section>`}
+    ${!findings && html`<p class="none">Checking queues and limits …</p>`}`;
 }
 
 /** @type {Page} */
@@ -58,18 +64,21 @@ const page = {
   title: (_, data) => data?.cluster.name ?? 'Cluster',
 
   load: async (_, read) => {
+    const shown = app.data;
     const [cluster, past] = await Promise.all([read('/cluster', {figures: true}), hasRole('reader', 'cluster') ? readHistory(HISTORY, read) : undefined]);
     app.clusterName = cluster.name;
-    return {cluster, past};
+    const survey = shown?.survey ?? new Survey();
+    survey.update();
+    return {cluster, past, survey};
   },
 
   toolbar: (_, {query: {wall}}) => html`<button onClick=${() => filter({wall: wall ? '' : 'true'})}>${wall ? 'Show menu' : 'Wall display'}</button>`,
 
-  view: ({cluster, past}, {query: {wall}}) => {
+  view: ({cluster, past, survey}, {query: {wall}}) => {
     const latest = past ? latestSample(past) : () => NaN;
     return html`
     <${Summary} cluster=${cluster} />
-    <${Alerts} cluster=${cluster} latest=${latest} />
+    <${Alerts} cluster=${cluster} findings=${survey.findings} />
     <${Rebalancing} ...${cluster.rebalancing} />
     ${hasRole('reader', 'cluster') && html`<${Tiles} of=${totals(latest)} />
       <${Charts} of=${HISTORY} history=${past} charts=${[CHARTS.requests, CHARTS.locks, CHARTS.grantTime, CHARTS.backlog, CHARTS.messageRates, CHARTS.cacheReads]} />`}

@@ -72,7 +72,7 @@ export function Graph({links: all, chosen}) {
   const waits = new Map(links.map(link => [waiter(link), link]));
   const width = last * ACROSS + WIDTH + 2;
   const height = (rows - 1) * DOWN + HEIGHT + 2;
-  return html`<div class="picture" tabindex="0" role="group" aria-label="Wait-for graph; also listed below">
+  return html`<div class="picture from-end" tabindex="0" role="group" aria-label="Wait-for graph; also listed below">
     <svg width=${width} height=${height} viewBox=${`0 0 ${width} ${height}`}>
       ${links.map(link => {
         const from = places.get(waiter(link));

@@ -6,6 +6,7 @@ import {Facts, html, Link, Panel} from '../parts/basics.js';
 import {List, text} from '../parts/table.js';
 
 const DISK = 'Remove unrelated files, drain or purge queues, delete unneeded caches, or enlarge the volume. Never delete individual files of the data directory.';
+const FULL = 'Check the consumers on the page of the queue. Add more, purge or limit a message group that fills it, or raise its limits.';
 const HEAP = 'Check the numbers of locks, waiters and sessions. Raise the container limit or -Xmx, one node at a time.';
 
 /** The remedy of each alert, and the page on which to start. @type {Record<string, [string, string?, Query?]>} */
@@ -22,9 +23,11 @@ const REMEDIES = {
   WaitersPileUp: ['Find the holder at the root of the waits. If it is dead, end its session or force-release the lock.', 'waits'],
   Deadlocks: ['Look at the past cycles. Acquire locks in a consistent order, or with acquire-all.', 'waits'],
   DeadlockSearchTruncated: ['A deadlock may persist until a wait times out. Look for long chains of waits.', 'waits'],
+  QueueAlmostFull: [FULL, 'queues', {sort: '-Used'}],
+  QueueFull: [`${FULL} If a subscription may miss messages, let it skip publications when full.`, 'queues', {sort: '-Used'}],
   QueueBacklogOld: ['Resume the queue if it is paused. If nothing is in flight, its consumers are down; otherwise add more.', 'queues', {sort: '-Oldest receivable'}],
   DeadLetters: ['Read the reasons on the page of the queue. Fix the cause and redrive the messages, or purge them.', 'queues', {sort: '-Dead'}],
-  MessageGroupStuck: ['Find the first message of the group. If it keeps failing, fix the consumer or delete the message. If it stays in flight, restart its consumer.', 'queues', {sort: '-Ready'}],
+  MessageGroupStuck: ['Check what the group waits for. Resume it if it is paused; if it is throttled, raise the rate or purge it. If its first message keeps failing, fix the consumer or delete the message. If it stays in flight, restart its consumer.', 'queues', {sort: '-Oldest blocked'}],
   CacheNotWrittenBack: ['Check that Redis is reachable and has free memory; cacheStore in /actuator/health has the cause.', 'caches'],
   LimitNear: ['Find the limit and its largest consumer. Reduce the usage, or raise the limit.', 'capacity'],
   DiskLow: [DISK, 'queues', {sort: '-Size'}],

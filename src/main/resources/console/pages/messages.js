@@ -2,7 +2,7 @@
 
 import {accepted, call, path} from '../api.js';
 import {counted, words} from '../text.js';
-import {Countdown, html, Panel} from '../parts/basics.js';
+import {Clock, Countdown, html, Panel} from '../parts/basics.js';
 import {Action, filled} from '../parts/dialog.js';
 import {filter, FilterField, Pages} from '../parts/filters.js';
 import {age, count, Table, text} from '../parts/table.js';
@@ -18,6 +18,7 @@ const WAIT_REASONS = {
   'group-delay': 'a delayed message of the group',
   'group-concurrency': "a free place under the group's in-flight limit",
   'group-rate': "the group's rate limit",
+  'group-paused': 'the group to be resumed',
 };
 
 /** What a ready message, a group or a queue waits for. @param {{waitReason?: string, waitMillis?: number}} waiting */
@@ -64,23 +65,25 @@ function parseAttributes(lines) {
   return Object.fromEntries(attributes);
 }
 
-const MESSAGE_FIELDS = [
+export const MESSAGE_FIELDS = [
   {id: 'body', label: 'Body', lines: 6, required: true},
   {id: 'contentType', label: 'Content type', value: 'application/json', required: true, narrow: true},
   {id: 'group', label: 'Message group', narrow: true},
   {id: 'deduplicationId', label: 'Deduplication id', narrow: true},
-  {id: 'priority', label: 'Priority', options: ['', ...'0123456789'], hint: '9 is first. Not with a group.', narrow: true},
+  {id: 'priority', label: 'Priority', options: ['', ...'0123456789'], hint: '9 is first. Not with an ordered group.', narrow: true},
   {id: 'delay', label: 'Delay', hint: 'Such as 30s.', narrow: true},
   {id: 'ttl', label: 'Time to live', hint: 'Such as 1h.', narrow: true},
   {id: 'attributes', label: 'Attributes', lines: 2, hint: 'One name=value per line.'},
 ];
 
-/** @param {string} of the path of a queue or topic @param {Record<string, string>} values */
-async function post(of, {body, attributes, priority, ...options}) {
+/** @param {Record<string, string>} values of MESSAGE_FIELDS */
+export function parseMessage({body, attributes, priority, ...options}) {
   checkSyntax(body, options.contentType);
-  const message = {text: body, attributes: parseAttributes(attributes), ...priority && {priority: Number(priority)}, ...filled(options)};
-  return accepted((await call('POST', `${of}/messages/batch`, {body: {messages: [message]}})).messages[0]);
+  return {text: body, attributes: parseAttributes(attributes), ...priority && {priority: Number(priority)}, ...filled(options)};
 }
+
+/** @param {string} of the path of a queue or topic @param {Record<string, string>} values */
+const post = async (of, values) => accepted((await call('POST', `${of}/messages/batch`, {body: {messages: [parseMessage(values)]}})).messages[0]);
 
 /** @param {string} queue @returns {Question} */
 export const sendMessage = queue => ({
@@ -100,7 +103,8 @@ export const publishMessage = topic => ({
   verb: 'Publish',
   run: async values => {
     const {queues, duplicates, skipped} = await post(path`/topics/${topic}`, values);
-    return `Published to ${counted(queues, 'queue')}; ${counted(duplicates, 'duplicate')}, ${skipped} skipped.`;
+    return queues + duplicates + skipped === 0 ? 'No subscription matches this subject, so the message was discarded.'
+      : `Published to ${counted(queues, 'queue')}; ${counted(duplicates, 'duplicate')}, ${skipped} skipped.`;
   },
 });
 
@@ -116,6 +120,33 @@ const deleteMessage = (of, id) => ({
   },
 });
 
+/** Redrives exactly these dead letters. @param {string} of @param {string[]} ids @returns {Question} */
+export const retryMessages = (of, ids) => ({
+  title: ids.length === 1 ? `Retry message ${ids[0]}` : `Retry ${ids.length} messages`,
+  text: `This makes ${counted(ids.length, 'dead letter')} ready again, and resets the attempts. Fix the cause of the failure first.`,
+  verb: 'Retry',
+  run: async () => {
+    const {redriven, skipped = []} = await call('POST', `${of}/redrive`, {body: {ids}});
+    const causes = [...new Set(skipped.map(({code}) => words(code)))].join(', ');
+    return `${counted(redriven, 'message is', 'messages are')} ready again${causes && `; ${skipped.length} skipped (${causes})`}.`;
+  },
+});
+
+/** @param {string} of @param {string} id @returns {Question} */
+export const deliverNow = (of, id) => ({
+  title: `Deliver message ${id} now`,
+  text: 'This ends its delay or backoff. Pauses, rates and the order of its group still apply.',
+  verb: 'Deliver now',
+  run: async () => {
+    await call('PATCH', `${of}/messages/${id}`, {body: {delay: '0s'}});
+    return `Message ${id} is ready.`;
+  },
+});
+
+/** What a message in any state waits for. @param {any} message */
+const awaited = message => message.state === 'ready' ? waitsFor(message) : message.state !== 'dead' && message.remainingMillis >= 0
+  && html`${message.state === 'delayed' ? 'its due time, in' : 'an acknowledgement, for'} <${Countdown} of=${message.remainingMillis} /> <${Clock} of=${-message.remainingMillis} />`;
+
 /** @param {{of: string, message: any}} props */
 function Content({of, message}) {
   const {contentType, attributes = {}} = envelope(of, message) ?? {};
@@ -123,15 +154,18 @@ function Content({of, message}) {
     <div class="tags">${contentType && html`<small>${contentType}</small>`}${Object.entries(attributes).map(([name, value]) => html`<small class="tag">${name}=${value}</small>`)}</div>`;
 }
 
-/** @param {{of: string, page: {messages: any[], cursor?: string}, query: Query}} props */
-export const Messages = ({of, page, query: {state, group, cursor}}) => html`<${Panel} title="Browse messages" get=${`${of}/messages`} query=${{state, group, cursor, bodies: true}}>
+/** @param {{of: string, page: {messages: any[], cursor?: string}, query: Query, operates: boolean}} props */
+export const Messages = ({of, page, query: {state, group, cursor}, operates}) => html`<${Panel} title="Browse messages" get=${`${of}/messages`} query=${{state, group, cursor, bodies: true}}>
   <div class="filters"><label>State <select value=${state || ''} onChange=${event => filter({state: event.target.value})}>
     <option value="">any</option>${MESSAGE_STATES.map(one => html`<option value=${one}>${words(one)}</option>`)}</select></label>
     <${FilterField} id="group" label="Message group" /></div>
   <${Table} fixed rows=${page.messages} none=${page.cursor ? 'No match so far. The next page continues the search.' : 'No messages.'} columns=${[
   text('Id', one => html`<code class="figure">${one.id}</code>`), text('State', one => html`<span class="figure">${words(one.state)}</span>`), age('Age', 'ageMillis'),
   count('Attempts', 'attempts'), count('Priority', one => one.priority || undefined), text('Group', 'group'), text('Consumer', 'consumer'),
-  text('Waits for', one => one.state === 'ready' && waitsFor(one)),
+  text('Waits for', awaited),
   text('Reason', one => [one.reason, one.failure].filter(Boolean).join(': ')), text('Body', one => html`<${Content} of=${of} message=${one} />`),
-  text('', one => one.state !== 'in-flight' && html`<${Action} action=${deleteMessage(of, one.id)} />`)]} />
+  text('', one => one.state !== 'in-flight' && html`<span class="acts">
+    ${one.state === 'dead' && operates && html`<${Action} action=${retryMessages(of, [one.id])} />`}
+    ${one.state === 'delayed' && html`<${Action} action=${deliverNow(of, one.id)} />`}
+    <${Action} action=${deleteMessage(of, one.id)} /></span>`)]} />
   <${Pages} cursor=${page.cursor} /><//>`;

@@ -1,9 +1,11 @@
 // The list of queues.
 
-import {html, Link, Mark} from '../parts/basics.js';
+import {WARNING_PERCENT} from '../alerts.js';
+import {Age, html, Link, Mark, muted} from '../parts/basics.js';
 import {listing, withFullStats} from '../parts/listing.js';
-import {age, count, names, rate, size, text} from '../parts/table.js';
-import {paused, queuePage} from './queue.js';
+import {count, names, numeric, rate, size, text} from '../parts/table.js';
+import {paused} from './controls.js';
+import {queuePage} from './queue.js';
 import {createButton} from './settings.js';
 
 const RATE_MILLIS_MIN = 1000;
@@ -28,14 +30,23 @@ function withRates(rows) {
 
 /** @param {{stats: any}} queue */
 export function State({stats}) {
-  const warning = (stats.unavailable ?? stats.unavailableGroups).length > 0 ? 'shards unavailable' : paused(stats) && `${paused(stats)} paused`;
-  return html`<${Mark} kind=${warning ? 'warn' : 'good'}>${warning || 'open'}<//>`;
+  const warning = [
+    (stats.unavailable ?? stats.unavailableGroups).length > 0 && 'shards unavailable',
+    stats.full ? 'full' : stats.usedPercent >= WARNING_PERCENT && 'almost full',
+    paused(stats) && `${paused(stats)} paused`].filter(Boolean).join(', ');
+  return html`<${Mark} kind=${stats.full ? 'bad' : warning ? 'warn' : 'good'}>${warning || 'open'}<//>`;
 }
+
+/** Is shown even if no queue on this page has an age, so that all queues can be sorted by it. */
+const oldest = numeric(millis => millis > 0 ? html`<${Age} of=${millis} />` : muted('–'));
 
 const list = listing({
   kind: 'queue',
   query: {stats: true},
-  limitMax: 50,
+  sortKeys: {
+    'Queue': 'name', 'Topic': 'topic', 'Ready': 'ready', 'In flight': 'inFlight', 'Delayed': 'delayed', 'Dead': 'dead',
+    'Oldest receivable': 'oldestReadyMillis', 'Oldest blocked': 'oldestBlockedMillis', 'Size': 'bytes', 'Used': 'usedPercent',
+  },
   complete: async (rows, read) => withRates(await withFullStats('queue', rows, read)),
   toolbar: () => createButton('queue'),
   columns: [
@@ -46,10 +57,12 @@ const list = listing({
     count('In flight', one => one.stats.inFlight),
     count('Delayed', one => one.stats.delayed),
     count('Dead', one => one.stats.dead),
-    age('Oldest receivable', one => one.stats.oldestReadyMillis || undefined),
+    oldest('Oldest receivable', one => one.stats.oldestReadyMillis),
+    oldest('Oldest blocked', one => one.stats.oldestBlockedMillis),
     {...rate('Sent/s', one => one.rates.sent), has: () => true},
     {...rate('Acked/s', one => one.rates.acked), has: () => true},
     size('Size', one => one.stats.bytes),
+    numeric(value => value > 0 ? `${value} %` : muted('0 %'))('Used', one => one.stats.usedPercent),
   ],
 });
 

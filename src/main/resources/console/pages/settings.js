@@ -37,28 +37,42 @@ function parseRate(input, label) {
   if (!count) {
     throw new Error(`${label} must be written like "100 per 1s" or "60 per 1m, burst 5", not "${input}".`);
   }
-  return {count: Number(count), per, ...burst && {burst: Number(burst)}};
+  return {count: Number(count), per, burst: burst ? Number(burst) : null};
 }
+
+/** Omits a default burst, which must follow the rate when that is edited. @param {{count: number, perMillis: number, burst: number}} rate */
+const formatRate = ({count, perMillis, burst}) =>
+  `${count} per ${formatTime(perMillis)}${burst === Math.max(1, Math.floor(count * 100 / perMillis)) ? '' : `, burst ${burst}`}`;
+
+/** @param {number} millis */
+export const formatTime = millis => millis ? exact(millis, TIME_UNITS) : '0s';
+
+const NO_PATTERN = '(no pattern)';
+
+/** @param {string[]} match */
+export const patterns = (match, separator = ', ') => match.join(separator) || NO_PATTERN;
 
 /** @typedef {(id: string, label: string, example: string, hint?: string) => Setting} SettingKind the example is the default */
 
 /** @type {SettingKind} */
-const time = (id, label, example, hint) => ({id, label, example, hint, source: `${id}Millis`, format: value => value ? exact(value, TIME_UNITS) : '0s'});
+const time = (id, label, example, hint) => ({id, label, example, hint, source: `${id}Millis`, format: formatTime});
+/** A time that the API calls 0s if there is no limit. @param {string} id @param {string} label @param {string} [hint] @returns {Setting} */
+const lifetime = (id, label, hint) =>
+  ({...time(id, label, 'unlimited', hint), format: value => value ? formatTime(value) : 'unlimited', parse: input => input === 'unlimited' ? '0s' : input});
 /** @type {SettingKind} */
 const capacity = (id, label, example, hint) => ({id, label, example, hint, format: value => exact(value, SIZE_UNITS, ' '), parse: parseSize});
 /** @type {SettingKind} */
 const integer = (id, label, example, hint) => ({id, label, example, hint, parse: parseInteger});
 
 /** @type {SettingKind} */
-const rate = (id, label, example, hint) =>
-  ({id, label, example, hint, parse: parseRate, format: ({count, perMillis, burst}) => `${count} per ${exact(perMillis, TIME_UNITS)}, burst ${burst}`});
+const rate = (id, label, example, hint) => ({id, label, example, hint, parse: parseRate, format: formatRate});
 
-/** PUT resets omitted settings, so these lists must be complete. @type {Record<string, Setting[]>} */
+/** @type {Record<string, Setting[]>} */
 export const SETTINGS = {
   queue: [
     {...integer('shards', 'Shards', '1', 'Or auto. Cannot change later.'), immutable: true, parse: (input, label) => input === 'auto' ? input : parseInteger(input, label)},
-    time('ttl', 'Time to live', '0s', '0s is unlimited.'),
-    time('keepDead', 'Keep dead letters', '0s', 'Deletes older ones. 0s is unlimited.'),
+    lifetime('ttl', 'Time to live'),
+    lifetime('keepDead', 'Keep dead letters', 'Deletes older ones.'),
     time('visibility', 'Visibility timeout', '30s'),
     integer('failuresMax', 'Maximum failures', '5'),
     integer('attemptsMax', 'Maximum attempts', '100'),
@@ -69,19 +83,21 @@ export const SETTINGS = {
     {id: 'deduplicationMode', label: 'Deduplication mode', options: ['window', 'pending']},
     time('deduplication', 'Deduplication window', '10m'),
     integer('messagesMax', 'Maximum messages', '10000000'),
+    integer('groupMessagesMax', 'Maximum messages per group', 'unlimited', 'Further sends to that group are rejected.'),
     capacity('bytesMax', 'Maximum size', '64 GiB'),
     integer('inFlightMax', 'Maximum in flight', '20000'),
     integer('groupConcurrency', 'Maximum in flight per group', '', 'Makes groups unordered. Cannot be added or removed later.'),
     rate('rate', 'Rate', 'unlimited', 'Such as 100 per 1s, burst 10.'),
     rate('groupRate', 'Rate per group', 'unlimited', 'Such as 60 per 1m.'),
     {id: 'topic', label: 'Topic', hint: 'Subscribes to it. Cannot change later.', immutable: true},
-    {id: 'match', label: 'Subject patterns', example: '#', lines: 2, hint: 'One per line, such as eu.*.paid.', format: all => all.join('\n'), parse: input => input.split(/\n+/)},
+    {id: 'match', label: 'Subject patterns', example: '#', lines: 2, hint: `One per line, such as eu.*.paid. Enter ${NO_PATTERN} to unsubscribe.`,
+      format: all => patterns(all, '\n'), parse: input => input === NO_PATTERN ? [] : input.split(/\n+/)},
     {id: 'whenFull', label: 'Publications when full', options: ['', 'reject', 'skip'], hint: 'Default: reject; skip if temporary.'},
     {id: 'session', label: 'Session', hint: 'The queue is deleted when it ends.', immutable: true},
   ],
   cache: [
     capacity('maxBytes', 'Maximum size', '1 GiB', 'Lowering it evicts entries.'),
-    time('ttl', 'Time to live', '0s', '0s is unlimited.'),
+    lifetime('ttl', 'Time to live'),
     {id: 'backing', label: 'Backing store', options: ['none', 'redis'], hint: 'Cannot change later.', immutable: true},
     time('staleWhileRevalidate', 'Stale while revalidate', '0s'),
     time('staleIfError', 'Stale if error', '0s'),
@@ -96,12 +112,9 @@ export const SETTINGS = {
 /** @param {Setting} setting @param {any} definition */
 const current = ({id, source = id, format = String}, definition) => definition[source] === undefined ? '' : format(definition[source]);
 
-/** @param {string} kind @param {string} name @param {Record<string, string>} values @param {Record<string, string>} conditions */
-function define(kind, name, values, conditions) {
-  const given = SETTINGS[kind].filter(({id}) => values[id].trim());
-  const body = Object.fromEntries(given.map(({id, label, parse = input => input}) => [id, parse(values[id].trim(), label)]));
-  return call('PUT', path`/${kind}s/${name}`, {body, conditions});
-}
+/** An empty field becomes null, which restores the default. @param {Setting[]} settings @param {Record<string, string>} values */
+const parsed = (settings, values) =>
+  Object.fromEntries(settings.map(({id, label, parse = input => input}) => [id, values[id].trim() ? parse(values[id].trim(), label) : null]));
 
 /** Returns a rejection handler that explains a failed precondition. @param {string} message @returns {(error: any) => never} */
 export const onConflict = message => error => {
@@ -119,7 +132,9 @@ export const createResource = (kind, presets = {}) => ({
   verb: 'Create',
   next: ({name}) => [`${kind}s`, name],
   run: async values => {
-    await define(kind, values.name, values, {'If-None-Match': '*'}).catch(onConflict(`The ${kind} ${values.name} already exists. Choose another name.`));
+    const body = parsed(SETTINGS[kind].filter(({id}) => values[id].trim()), values);
+    await call('PUT', path`/${kind}s/${values.name}`, {body, conditions: {'If-None-Match': '*'}})
+      .catch(onConflict(`The ${kind} ${values.name} already exists. Choose another name.`));
     return `${values.name} was created.`;
   },
 });
@@ -127,14 +142,15 @@ export const createResource = (kind, presets = {}) => ({
 /** @param {string} kind */
 export const createButton = kind => prefixes('writer', kind).length > 0 && html`<${Action} action=${createResource(kind)} primary>Create ${kind}<//>`;
 
-/** @param {string} kind @param {any} definition @returns {Question} */
-export const editResource = (kind, definition) => ({
+/** Saves only the settings that were changed. @param {string} kind @param {any} definition @param {string[]} [only] the settings to offer @returns {Question} */
+export const editResource = (kind, definition, only) => ({
   title: `Settings of ${definition[kind]}`,
   text: 'Clear a field to restore its default.',
-  fields: SETTINGS[kind].map(setting => ({...setting, narrow: true, value: current(setting, definition), fixed: setting.immutable})),
+  fields: SETTINGS[kind].filter(({id}) => only?.includes(id) ?? true).map(setting => ({...setting, narrow: !only, value: current(setting, definition), fixed: setting.immutable})),
   verb: 'Save',
   run: async values => {
-    await define(kind, definition[kind], values, {'If-Match': `"${definition.version}"`}).catch(changedMeanwhile(definition[kind]));
+    const body = parsed(SETTINGS[kind].filter(setting => setting.id in values && values[setting.id] !== current(setting, definition)), values);
+    await call('PATCH', path`/${kind}s/${definition[kind]}`, {body, conditions: {'If-Match': `"${definition.version}"`}}).catch(changedMeanwhile(definition[kind]));
     return `The settings of ${definition[kind]} were saved.`;
   },
 });

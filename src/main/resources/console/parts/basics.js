@@ -42,6 +42,9 @@ export const Session = ({of}) => html`<${Link} to=${['sessions', of]}><code titl
 export const Mark = ({kind, children}) =>
   html`<span class="mark ${kind}"><span aria-hidden="true">${{good: '●', warn: '▲', bad: '✕', off: '○'}[kind]}</span>\u00a0${children}</span>`;
 
+/** @param {{children: any}} props */
+export const Warning = ({children}) => html`<p><${Mark} kind="warn">${children}<//></p>`;
+
 /** A share of a whole, drawn beside the text that states it. @param {{value: number, max: number, children?: any}} props */
 export const Bar = ({value, max, children}) => html`<span class="figure"><progress aria-hidden="true" max=${max || 1} value=${value} /> ${children}</span>`;
 

@@ -78,5 +78,5 @@ class Chart extends Component {
 /** @param {{of: string, history?: SampleHistory, charts: ChartDefinition[]}} props */
 export const Charts = ({of, history, charts}) => html`<${Panel} title="History" get=${of}>${history && Object.keys(history.series).length > 0
   ? html`<div class="charts">${charts.map(chart => html`<${Chart} key=${chart.title} history=${history} chart=${chart} />`)}</div>`
-  : html`<p class="none">${history ? `No samples yet. One is taken every ${duration(history.intervalMillis)}, of the cluster and of its first 100 queues and caches by name.`
+  : html`<p class="none">${history ? `No samples yet. One is taken every ${duration(history.intervalMillis)}, of the cluster and of its 100 oldest queues and caches.`
     : 'The history is unavailable.'}</p>`}<//>`;

@@ -9,7 +9,7 @@ let reload = 0;
 
 /** Changes filters without a new step in the browser's history. @param {Record<string, string>} changes @param {number} [delay] before the reload */
 export function filter(changes, delay = 0) {
-  const place = {...app.place, query: {...app.place.query, cursor: '', ...changes}};
+  const place = {...app.place, query: {...app.place.query, cursor: '', scheduleCursor: '', ...changes}};
   history.replaceState(null, '', to([place.page, ...place.names], place.query));
   app.place = place;
   redraw();
@@ -44,11 +44,11 @@ export function Filters({kind, children}) {
 /** The address from which each page was reached; the API's cursors only lead forward. @type {Map<string, string>} */
 const predecessors = new Map();
 
-/** @param {{cursor?: string}} props the cursor of the next page */
-export function Pages({cursor}) {
+/** @param {{cursor?: string, id?: string}} props the cursor of the next page, and its name in the address */
+export function Pages({cursor, id = 'cursor'}) {
   const {place} = app;
-  const at = (position = '') => to([place.page, ...place.names], {...place.query, cursor: position});
-  const current = place.query.cursor;
+  const at = (position = '') => to([place.page, ...place.names], {...place.query, [id]: position});
+  const current = place.query[id];
   const previous = current && predecessors.get(at(current));
   return (cursor || current) && html`<nav class="pages" aria-label="Pagination">
     ${current && html`<a href=${at()}>First page</a>`}

@@ -1,9 +1,9 @@
-// Paginated lists. The API orders by name and filters by prefix; other orders and searches are done here, on a bounded scan.
+// Paginated lists. A list that the API can only order by name and filter by prefix is sorted and searched here, on a bounded scan.
 
 import {path} from '../api.js';
 import {app} from '../state.js';
 import {number} from '../text.js';
-import {html, Mark, Panel} from './basics.js';
+import {html, Panel, Warning} from './basics.js';
 import {allowedPrefix, filter, Filters, Pages} from './filters.js';
 import {matching, sorted, Table} from './table.js';
 
@@ -17,11 +17,11 @@ const PAGE_ROWS = 100;
  * @param {Read} read
  * @returns {Promise<RowPage>}
  */
-export async function readRows({of, field, query, columns, limitMax = 500, complete = async rows => rows}, place, read) {
+export async function readRows({of, field, query, columns, sortKeys, limitMax = 500, complete = async rows => rows}, place, read) {
   const {search: wanted, sort, cursor} = place.query;
-  if (!wanted && !sort) {
+  if (sortKeys || (!wanted && !sort)) {
     const page = await read(of, {...query, cursor});
-    return {rows: await complete(page[field], read), cursor: page.cursor};
+    return {rows: await complete(page[field], read), cursor: page.cursor, missing: page.unavailableGroups};
   }
   const all = [];
   let next;
@@ -37,10 +37,11 @@ export async function readRows({of, field, query, columns, limitMax = 500, compl
 }
 
 /** Shows the result of readRows. @param {{page: RowPage, columns: Column[], id: (row: any) => string, none: string}} props */
-export function Rows({page: {rows, cursor, truncatedAt}, columns, id, none}) {
+export function Rows({page: {rows, cursor, truncatedAt, missing = []}, columns, id, none}) {
   const {sort = '', ...filters} = app.place.query;
   return html`
-    ${truncatedAt !== undefined && html`<p><${Mark} kind="warn">Only the first ${number(truncatedAt)} rows were searched and sorted. Enter a prefix to reach the others.<//></p>`}
+    ${truncatedAt !== undefined && html`<${Warning}>Only the first ${number(truncatedAt)} rows were searched and sorted. Enter a prefix to reach the others.<//>`}
+    ${missing.length > 0 && html`<${Warning}>The order excludes unavailable data groups: ${missing.join(', ')}.<//>`}
     <${Table} rows=${rows} columns=${columns} id=${id} order=${sort} onSort=${order => filter({sort: order})} none=${Object.values(filters).some(Boolean) ? 'Nothing matches.' : none} />
     <${Pages} cursor=${cursor} />`;
 }
@@ -54,6 +55,12 @@ export function Rows({page: {rows, cursor, truncatedAt}, columns, id, none}) {
 export const withFullStats = (kind, rows, read) => Promise.all(rows.map(async row => row.stats.unavailableGroups.length === 0 ? row
   : {...row, stats: await read(path`/${kind}s/${row[kind]}/stats`).catch(() => row.stats)}));
 
+/** The address's search and order, as parameters of the API. @param {Record<string, string>} query @param {Record<string, string>} sortKeys */
+function serverOrder({search = '', sort = ''}, sortKeys) {
+  const head = sort.replace(/^-/, '');
+  return {search: search.trim(), sort: Object.hasOwn(sortKeys, head) && sort.replace(head, sortKeys[head])};
+}
+
 /**
  * A list page: filters, a table, and pagination.
  * @param {Listing} list
@@ -61,8 +68,11 @@ export const withFullStats = (kind, rows, read) => Promise.all(rows.map(async ro
  */
 export function listing({kind, query: always, none = `No ${kind}s.`, columns, filters, above, toolbar, ...source}) {
   const all = `${kind}s`;
+  const {sortKeys} = source;
+  const shown = columns.map(column => ({...column, fixed: sortKeys && !sortKeys[column.head]}));
   /** @param {Place} place */
-  const query = place => ({...place.query, ...always, search: '', sort: '', cursor: '', prefix: allowedPrefix(kind, place.query.prefix)});
+  const query = place =>
+    ({...place.query, ...always, search: '', sort: '', cursor: '', prefix: allowedPrefix(kind, place.query.prefix), ...sortKeys && serverOrder(place.query, sortKeys)});
   return {
     title: () => all[0].toUpperCase() + all.slice(1),
     toolbar,
@@ -70,6 +80,6 @@ export function listing({kind, query: always, none = `No ${kind}s.`, columns, fi
     view: (page, place) => html`${above?.()}
       <${Panel} title=${`All ${all}`} get=${`/${all}`} query=${query(place)}>
         <${Filters} kind=${kind}>${filters?.()}<//>
-        <${Rows} page=${page} columns=${columns} id=${row => row[kind] ?? row.session} none=${typeof none === 'string' ? none : none()} /><//>`,
+        <${Rows} page=${page} columns=${shown} id=${row => row[kind] ?? row.session} none=${typeof none === 'string' ? none : none()} /><//>`,
   };
 }

@@ -71,10 +71,10 @@ export function matching(rows, columns, wanted) {
 }
 
 /** Clicks cycle through both directions and no order; numbers start with the largest. @param {{column: Column, order: string, onSort?: (order: string) => void}} props */
-function Head({column: {head, figure}, order, onSort}) {
+function Head({column: {head, figure, fixed}, order, onSort}) {
   const cycle = figure ? [`-${head}`, head, ''] : [head, `-${head}`, ''];
-  const direction = head ? {[head]: 'ascending', [`-${head}`]: 'descending'}[order] : undefined;
-  return html`<th role="columnheader" class=${figure ? 'right' : ''} aria-sort=${direction}>${head && onSort
+  const direction = head && !fixed ? {[head]: 'ascending', [`-${head}`]: 'descending'}[order] : undefined;
+  return html`<th role="columnheader" class=${figure ? 'right' : ''} aria-sort=${direction}>${head && onSort && !fixed
     ? html`<button onClick=${() => onSort(cycle[(cycle.indexOf(order) + 1) % cycle.length])}>${head}</button>`
     : head || html`<span class="hidden">Actions</span>`}</th>`;
 }

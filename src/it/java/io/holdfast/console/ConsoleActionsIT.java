@@ -6,6 +6,7 @@ import io.holdfast.fixture.Browser;
 import io.holdfast.fixture.ConsolePage;
 import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.SharedCluster;
+import io.holdfast.web.Http;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,7 +57,6 @@ class ConsoleActionsIT {
         page.open("queues", "All queues");
     }
 
-    /** The names sort first, so that they have a history however many resources other tests have left. */
     @AfterEach
     void removeContent() {
         page.run("""
@@ -128,7 +128,132 @@ class ConsoleActionsIT {
         page.await(".ui.vat is full");
         assertThat(strings("return [...document.querySelectorAll('.picture title')].map(one => one.textContent);"))
                 .containsExactly("eu.*", ".ui.vat", ".ui");
-        page.open("queues/.ui.vat", "Message groups at their limit", "the group's rate limit (");
+        page.open("queues/.ui.vat", "Largest and paused message groups", "the group's rate limit (");
+    }
+
+    @Test
+    void editingOneSettingNeitherResetsNorFreezesAnother() {
+        page.run("await send('PUT', '/queues/.ui', {rate: {count: 1000}, ttl: '1h', topic: '.ui', match: []});");
+        page.open("queues/.ui", "Keep dead letters\nunlimited");
+
+        page.click("Edit settings");
+        var rate = page.run("return part().querySelector('[name=rate]').value;").asString();
+        submit(Map.of("rate", rate.replace("1000", "2"), "ttl", "unlimited"), "Save", "were saved.");
+
+        assertThat(get("/queues/.ui").toString())
+                .contains("{\"count\":2,\"perMillis\":1000,\"burst\":1}", "\"ttlMillis\":0", "\"match\":[]");
+    }
+
+    @Test
+    void retryInARowRedrivesOnlyTheMessagesOfThatRow() {
+        page.run("""
+                await send('PUT', '/queues/.ui', {visibility: '1h'});
+                for (const reason of ['timeout', 'timeout after charge', 'timeout after charge']) {
+                  await send('POST', '/queues/.ui/messages', {});
+                  const {messages: [{receipt}]} = await send('POST', '/queues/.ui/receive', {wait: '20s'});
+                  await send('POST', `/queues/.ui/receipts/${receipt}/dead`, {reason});
+                }""");
+        page.open("queues/.ui", "Retry 2");
+
+        page.click("Retry 1");
+        submit(Map.of(), "Retry", "1 message is ready again.");
+
+        assertThat(get("/queues/.ui/messages?state=dead").findValuesAsString("reason"))
+                .containsExactly("timeout after charge", "timeout after charge");
+    }
+
+    @Test
+    void delayedMessageIsDeliveredNowAndItsConsumerAtAnotherNodeIsListed() {
+        page.run("await send('PUT', '/queues/.ui', {}); await send('POST', '/queues/.ui/messages?delay=150m', {});");
+        page.open("queues/.ui", "its due time, in 2 h");
+
+        page.click("Deliver now");
+        submit(Map.of(), "Deliver now", "is ready.");
+
+        var received = new Http(SharedCluster.launcher().httpPort(3))
+                .post("/api/v1/queues/.ui/receive?wait=20s&consumer=mailer", "{}", "Holdfast-Routing", "forward");
+        assertThat(received.json().path("messages")).hasSize(1);
+        page.await("mailer\tn3");
+    }
+
+    @Test
+    void scheduleIsAddedPausedRunResumedAndDeleted() {
+        page.run("await send('PUT', '/queues/.ui', {});");
+        page.open("queues/.ui");
+        page.click("Add schedule");
+        submit(Map.of("name", "leap", "cron", "30 2 29 2 *", "zone", "Europe/Bern", "body", "1"), "Add", "Europe/Bern");
+        submit(Map.of("zone", "Europe/Berlin"), "Add", "-02-29 02:30:00");
+
+        page.clickInRow("leap", "Pause");
+        submit(Map.of(), "Pause", "leap was paused.");
+        page.clickInRow("leap", "Run now");
+        submit(Map.of(), "Run now", "was sent.");
+        var schedule = get("/queues/.ui/schedules/leap");
+        assertThat(schedule.path("paused").asBoolean()).isTrue();
+        page.await("Last message", "schedule=leap");
+
+        page.clickInRow("leap", "Resume");
+        submit(Map.of(), "Resume", "-02-29 02:30:00");
+        page.run("await send('PUT', '/queues/.ui/schedules/leap', {every: '1s', message: {body: 1}});");
+        page.await("skipping", "the previous message was unfinished");
+
+        page.clickInRow("leap", "Delete");
+        submit(Map.of("confirmed", "leap"), "Delete", "leap was deleted.");
+        assertThat(get("/queues/.ui/schedules").path("schedules")).isEmpty();
+    }
+
+    @Test
+    void replacedValueKeepsItsTagsAndLifetime() {
+        page.run("""
+                await send('PUT', '/caches/.ui', {ttl: '1d'});
+                await send('POST', '/caches/.ui/entries/batch-put', {items: [
+                  {key: 'offer', value: 1, ttl: '1h', staleIfError: '5m', tags: ['sale', 'a, b']}, {key: 'lasting', value: 1, ttl: '0s'}]});""");
+
+        for (var key : List.of("lasting", "offer")) {
+            page.open("caches/.ui/" + key);
+            page.click("Replace value");
+            submit(Map.of("value", "2"), "Replace", key + " was written");
+        }
+
+        page.await("a, b");
+        var offer = get("/caches/.ui/entries/offer/line");
+        assertThat(offer.path("tags")).extracting(JsonNode::asString).containsExactlyInAnyOrder("sale", "a, b");
+        assertThat(offer.path("freshMillis").asLong()).isBetween(3_000_000L, 3_700_000L);
+        assertThat(offer.path("staleIfErrorMillis").asLong()).isEqualTo(300_000);
+        assertThat(get("/caches/.ui/entries/lasting/line").hasNonNull("freshMillis"))
+                .isFalse();
+    }
+
+    @Test
+    void entriesAreDeletedByPrefix() {
+        page.run("""
+                await send('PUT', '/caches/.ui', {});
+                await send('POST', '/caches/.ui/entries/batch-put', {items: ['a.1', 'a.2', 'b'].map(key => ({key, value: 1}))});""");
+        page.open("caches/.ui?prefix=a.");
+
+        page.click("Delete by prefix");
+        submit(Map.of("confirmed", ".ui"), "Delete entries", "2 entries deleted.");
+
+        assertThat(get("/caches/.ui/entries").findValuesAsString("key")).containsExactly("b");
+    }
+
+    @Test
+    void longNamesBreakNoOtherWordAndTheDiagramStartsAtItsTopic() {
+        var name = ".ui" + "x".repeat(120);
+        page.run("await send('PUT', '/queues/%s', {topic: '%s'});".formatted(name, name));
+
+        browser.show(375, 800, "light");
+        page.open("topics/" + name, "Routing");
+        assertThat(page.run("return document.querySelector('.picture .root').getBoundingClientRect().x;")
+                        .asDouble())
+                .isBetween(0.0, 100.0);
+
+        browser.show(1366, 800, "light");
+        page.open("queues?prefix=.ui", "open");
+        assertThat(page.run("return document.querySelector('td .mark').getBoundingClientRect().height;")
+                        .asDouble())
+                .as("the height of one line")
+                .isLessThan(28);
     }
 
     @Test
@@ -139,7 +264,6 @@ class ConsoleActionsIT {
         page.await("\"EUR\"");
     }
 
-    /** Saving would reset a setting that the form lacks. */
     @Test
     void formsHaveEverySettingOfTheApi() throws Exception {
         var schemas = JsonMapper.shared()
@@ -228,6 +352,10 @@ class ConsoleActionsIT {
     @Test
     void chartsOpenWithTheHistoryOfAllShards() {
         page.run("""
+                // Only the 100 oldest have a history, and earlier tests may have left more.
+                for (const kind of ['queue', 'cache'])
+                  for (const one of (await send('GET', `/${kind}s?limit=500`))[`${kind}s`].slice(99))
+                    await send('DELETE', `/${kind}s/${encodeURIComponent(one[kind])}`).catch(() => {});
                 await send('PUT', '/queues/.ui', {shards: 3});
                 await send('POST', '/queues/.ui/messages/batch', {messages: Array.from({length: 42}, (_, index) => ({body: 1, group: `g${index}`}))});
                 await send('PUT', '/caches/.ui', {});

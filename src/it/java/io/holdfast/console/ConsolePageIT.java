@@ -184,17 +184,16 @@ class ConsolePageIT {
     @Test
     void consoleAlertsMatchThePrometheusRules() {
         var found = page.run("""
-                const {alerts} = await import('./alerts.js');
+                const {nodeAlerts} = await import('./alerts.js');
                 const node = (node, state, free) => ({node, state, standing: 'VOTER',
                   figures: {diskFreeBytes: free, diskTotalBytes: 100, groups: [{group: 'coordination', lag: 1001}, {group: 'data-0', lag: null}]}});
                 const sample = (minutes, metrics) => ({at: Date.now() - minutes * 60000, metrics});
                 const errors = 'logback_events_total{level="error"}', deadlocks = 'holdfast_lock_deadlocks_total';
-                return alerts(
+                return nodeAlerts(
                   {node: 'n1', nodes: [node('n1', 'ALIVE', 14), node('n2', 'FAILED', 4), node('n3', 'ALIVE', 15)], groups: [{group: 'data-0', leader: null}]},
                   [sample(14, {[errors]: 1, [deadlocks]: 1}), sample(9, {[errors]: 3, [deadlocks]: 5}),
                    sample(0, {[errors]: 3, [deadlocks]: 7, jvm_gc_overhead: 0.2, process_files_open_files: 81, process_files_max_files: 100})],
-                  series => ({messagesDead: 2, oldestReadyMillis: 900000})[series],
-                ).map(([alert, text, critical]) => `${alert}${critical ? '!' : ''} ${text}`).join('\\n');""").asString();
+                  ).map(({name, text, critical}) => `${name}${critical ? '!' : ''} ${text}`).join('\\n');""").asString();
 
         assertThat(found.lines())
                 .containsExactly(
@@ -205,9 +204,39 @@ class ConsolePageIT {
                         "DiskAlmostFull! n2 has 4 % free disk space",
                         "NodeLags n2 has more than 1,000 unapplied entries",
                         "NodeLags n3 has more than 1,000 unapplied entries",
-                        "DeadLetters 2 dead letters",
-                        "Deadlocks n1: 6 within 15 min, more than 5",
-                        "FilesLow n1: 0.81, more than 0.8");
+                        "Deadlocks n1 saw 6 deadlocks within 15 min",
+                        "FilesLow n1 uses 81 % of its file descriptors");
+    }
+
+    @Test
+    void alertsAboutQueuesAndLimitsNameTheirResource() {
+        var found = page.run("""
+                const {resourceAlerts} = await import('./alerts.js');
+                const top = (statistic, ...values) => ({[statistic]: values.map((value, index) =>
+                  ({queue: `q${index}`, topic: 't', whenFull: 'skip', stats: {[statistic]: value, full: value === 100}}))});
+                const limit = (limit, consumer) => ({limit, consumer, node: 'n1', used: 9, max: 10, percent: 90, warning: true, reclaimedBy: 'time'});
+                return resourceAlerts({
+                  queues: {...top('usedPercent', 100, 80, 79), ...top('oldestReadyMillis', 960000, 900000),
+                    ...top('oldestBlockedMillis', 960000, 900000), ...top('dead', 6, 5, 4, 3, 2, 1)},
+                  floods: [],
+                  limits: [limit('queue-bytes', 'queue q0'), limit('deduplication-ids', 'queue a b'), limit('queues', 'principal p')],
+                }).map(({name, resource, text, moreBy}) => [name, resource, text, moreBy].filter(Boolean).join('|')).join('\\n');""").asString();
+
+        assertThat(found.lines())
+                .containsExactly(
+                        "QueueFull|q0|is full, so it misses publications to t",
+                        "QueueAlmostFull|q1|is 80 % full",
+                        "QueueBacklogOld|q0|has a message that has waited 16 min for delivery",
+                        "MessageGroupStuck|q0|has a message group that is 16 min behind",
+                        "DeadLetters|q0|has 6 dead letters",
+                        "DeadLetters|q1|has 5 dead letters",
+                        "DeadLetters|q2|has 4 dead letters",
+                        "DeadLetters|q3|has 3 dead letters",
+                        "DeadLetters|q4|has 2 dead letters|Dead",
+                        "LimitNear|a b|is the largest consumer of the limit deduplication-ids, which is 90 % used"
+                                + " on n1 (9 of 10). It is reclaimed by time",
+                        "LimitNear|The limit queues is 90 % used on n1 (9 of 10; largest consumer: principal p)."
+                                + " It is reclaimed by time");
     }
 
     @Test

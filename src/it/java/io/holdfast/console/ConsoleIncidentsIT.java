@@ -1,0 +1,166 @@
+package io.holdfast.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.fixture.Browser;
+import io.holdfast.fixture.ConsolePage;
+import io.holdfast.fixture.Lane;
+import io.holdfast.fixture.Launcher;
+import io.holdfast.fixture.SharedCluster;
+import io.holdfast.testing.Eventually;
+import io.holdfast.web.Http;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Resolves incidents among 1,000 queues. From the first page, one click opens the queue, and a second one the remedy.
+ * The node is not shared, because the queues of other tests would raise alerts too.
+ */
+@DisabledOnOs(OS.WINDOWS)
+@Tag(Lane.INTERFACES)
+class ConsoleIncidentsIT {
+
+    private static final int QUEUES = 1_000;
+    private static final int BATCH = 50;
+
+    @TempDir
+    private static Path home;
+
+    @TempDir
+    private static Path profile;
+
+    private static Browser browser;
+    private static Launcher launcher;
+    private static Http node;
+    private static ConsolePage page;
+
+    @BeforeAll
+    static void start() throws Exception {
+        browser = Browser.startIfInstalled(profile);
+        launcher = new Launcher(home);
+        launcher.embedNodes();
+        launcher.useLongTimeouts();
+        var up = launcher.run(SharedCluster.COMMAND_LIMIT, "up", "1");
+        assertThat(up.exitCode()).as(up.output()).isZero();
+        node = new Http(launcher.httpPort(1));
+        page = new ConsolePage(browser, "http://127.0.0.1:" + launcher.httpPort(1));
+        for (int first = 0; first < QUEUES; first += BATCH) {
+            createQueues(first);
+        }
+        page.open("help");
+    }
+
+    private static void createQueues(int first) {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var created = IntStream.range(first, first + BATCH)
+                    .mapToObj(index -> "/api/v1/queues/team-%03d".formatted(index))
+                    .map(path -> CompletableFuture.supplyAsync(() -> node.put(path, "{}"), threads))
+                    .toList();
+            assertThat(created).extracting(answer -> answer.join().status()).containsOnly(201);
+        }
+    }
+
+    @AfterAll
+    static void end() {
+        if (browser != null) {
+            browser.close();
+        }
+        if (launcher != null) {
+            launcher.run(SharedCluster.COMMAND_LIMIT, "down");
+        }
+    }
+
+    /** The queue rejects publications although it has fewer bytes than its limit. */
+    @Test
+    void fullSubscriptionGetsAHigherLimit() {
+        page.run("await send('PUT', '/queues/warehouse', {topic: 'orders', bytesMax: 1048576});");
+        var order = '"' + "x".repeat(100_000) + '"';
+        Eventually.until(() -> post("/topics/orders/messages", order) == 429);
+        page.open("queues?search=warehouse", "full\t");
+        page.open("topics/orders", "warehouse is full");
+
+        page.open("cluster", "The queue warehouse is full, so matching publications to orders are rejected.");
+        page.click("warehouse");
+        page.click("Change limits");
+        page.fill("bytesMax", "1 GiB");
+        confirm("Save", "were saved.");
+
+        Eventually.until(() -> post("/topics/orders/messages", order) == 201);
+        assertNoAlertFor("warehouse");
+    }
+
+    @Test
+    void floodingTenantIsPausedPurgedAndLimited() {
+        page.run("""
+                const batch = group => send('POST', '/queues/team-998/messages/batch',
+                  {messages: Array.from({length: 100}, (_, index) => ({body: index, group: group(index)}))});
+                for (const prefix of 'ab') await batch(index => prefix + index);
+                for (let i = 0; i < 12; i++) await batch(() => 'zeta');""");
+
+        page.open("cluster", "The queue team-998 has 1,200 ready messages in the group zeta");
+        page.click("team-998");
+        page.clickInRow("zeta", "Pause");
+        page.run("part().querySelector('[name=what]').value = 'both';");
+        confirm("Pause", "zeta in team-998 is paused.");
+        assertThat(post("/queues/team-998/messages?group=zeta", "1")).isEqualTo(409);
+        assertThat(post("/queues/team-998/messages?group=a1", "1")).isEqualTo(201);
+
+        page.clickInRow("zeta", "Purge");
+        page.fill("confirmed", "zeta");
+        confirm("Purge", "201 messages ready");
+        page.click("Limit each group");
+        page.fill("groupMessagesMax", "3");
+        confirm("Save", "were saved.");
+        page.clickInRow("zeta", "Resume");
+        confirm("Resume", "zeta in team-998 was resumed.");
+
+        assertThat(IntStream.range(0, 4).map(_ -> post("/queues/team-998/messages?group=zeta", "1")))
+                .containsExactly(201, 201, 201, 429);
+        assertThat(post("/queues/team-998/messages?group=a1", "1")).isEqualTo(201);
+        assertNoAlertFor("team-998");
+    }
+
+    @Test
+    void deadLetterIsRetried() {
+        var id = page.run("""
+                await send('POST', '/queues/team-999/messages', {});
+                const {messages: [{id, receipt}]} = await send('POST', '/queues/team-999/receive', {wait: '20s'});
+                await send('POST', `/queues/team-999/receipts/${receipt}/dead`, {reason: 'timeout'});
+                return id;""").asString();
+        page.open("queues", "team-000");
+        page.click("Dead");
+        page.run("await until(() => document.querySelector('td').textContent === 'team-999');");
+
+        page.open("cluster", "The queue team-999 has 1 dead letter.");
+        page.click("team-999");
+        page.clickInRow(id, "Retry");
+        confirm("Retry", "1 message is ready again.");
+
+        assertThat(node.get("/api/v1/queues/team-999/messages/" + id).string("state"))
+                .isEqualTo("ready");
+        assertNoAlertFor("team-999");
+    }
+
+    private static void confirm(String button, String outcome) {
+        page.click(button);
+        page.await(outcome);
+    }
+
+    private static int post(String path, String json) {
+        return node.post("/api/v1" + path, json).status();
+    }
+
+    private static void assertNoAlertFor(String queue) {
+        page.open("cluster", "Raft groups");
+        page.run("await until(() => !/Checking queues|could be checked|" + queue + "/.test(seen()));");
+    }
+}

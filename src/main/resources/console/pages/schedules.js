@@ -1,0 +1,97 @@
+// The schedules of a queue.
+
+import {call, path} from '../api.js';
+import {number, words} from '../text.js';
+import {html, Mark, Panel} from '../parts/basics.js';
+import {Action, filled} from '../parts/dialog.js';
+import {FilterField, Pages} from '../parts/filters.js';
+import {count, Table, text} from '../parts/table.js';
+import {MESSAGE_FIELDS, parseMessage} from './messages.js';
+import {changedMeanwhile, onConflict} from './settings.js';
+
+const SKIP_REASONS = {
+  'overlap': 'the previous message was unfinished',
+  'missed': 'it could not be sent in time',
+  'queue-full': 'the queue was full',
+  'queue-paused': 'the queue was paused',
+};
+
+/** @param {Query} query of the page */
+export const scheduleQuery = ({schedule, scheduleCursor}) => ({prefix: schedule, cursor: scheduleCursor, limit: 10});
+
+/** @param {string} queue @returns {Question} */
+export const createSchedule = queue => ({
+  title: `Add a schedule to ${queue}`,
+  fields: [
+    {id: 'name', label: 'Name', required: true},
+    {id: 'cron', label: 'Cron expression', hint: 'Such as 30 2 * * * or @daily.', narrow: true},
+    {id: 'zone', label: 'Time zone', example: 'UTC', hint: 'Such as Europe/Berlin.', narrow: true},
+    {id: 'every', label: 'Or an interval', hint: 'Such as 5m.', narrow: true},
+    {id: 'overlap', label: 'Overlap', options: ['skip', 'allow'], hint: 'If the last message is unfinished.', narrow: true},
+    {id: 'catchUp', label: 'Maximum lateness', example: '1h', narrow: true},
+    ...MESSAGE_FIELDS.filter(({id}) => id !== 'deduplicationId')],
+  verb: 'Add',
+  run: async ({name, cron, zone, every, overlap, catchUp, ...message}) => {
+    const body = {...filled({cron, zone, every, overlap, catchUp}), message: parseMessage(message)};
+    await call('PUT', path`/queues/${queue}/schedules/${name}`, {body, conditions: {'If-None-Match': '*'}})
+      .catch(onConflict(`The schedule ${name} already exists. Choose another name.`));
+    return `${name} was added.`;
+  },
+});
+
+/** @param {any} definition @returns {Question[]} */
+function actions({queue, schedule, paused, version}) {
+  const of = () => path`/queues/${queue}/schedules/${schedule}`;
+  const toggle = paused ? 'Resume' : 'Pause';
+  return [{
+    title: `Run ${schedule} now`,
+    text: 'This sends its message once, in addition to the scheduled times.',
+    verb: 'Run now',
+    run: async () => `Message ${(await call('POST', `${of()}/run`)).id} was sent.`,
+  }, {
+    title: `${toggle} ${schedule}`,
+    text: 'The occurrences during a pause are not sent afterwards.',
+    verb: toggle,
+    run: async () => {
+      await call('POST', `${of()}/${toggle.toLowerCase()}`);
+      return `${schedule} was ${paused ? 'resumed' : 'paused'}.`;
+    },
+  }, {
+    title: 'Delete the schedule',
+    text: 'Its messages remain in the queue. An application that declares it at startup will create it again.',
+    name: schedule,
+    verb: 'Delete',
+    danger: true,
+    run: async () => {
+      await call('DELETE', of(), {conditions: {'If-Match': `"${version}"`}}).catch(changedMeanwhile(schedule));
+      return `${schedule} was deleted.`;
+    },
+  }];
+}
+
+/** A time in the schedule's zone, with UTC as a tooltip. @param {string} at */
+const time = at => html`<div class="figure" title=${new Date(at).toISOString()}>${at.replace('T', ' ').replace(/(\.\d+)?(Z|[+-]\d\d:\d\d)$/, '')}</div>`;
+
+/** @param {any} schedule */
+function State({paused, blocked, consecutiveSkips}) {
+  const warning = blocked ? `late: ${words(blocked)}` : consecutiveSkips > 0 && 'skipping';
+  return html`<${Mark} kind=${paused ? 'off' : warning ? 'warn' : 'good'}>${paused ? 'paused' : warning || 'active'}<//>`;
+}
+
+/** @param {any} schedule */
+const Skips = ({lastSkip, skipped}) => lastSkip && html`${time(lastSkip.scheduledAt)}${SKIP_REASONS[lastSkip.reason] ?? words(lastSkip.reason)}
+  <div class="tags">${Object.entries(skipped).map(([reason, times]) => times > 0 && html`<small class="tag">${words(reason)}: ${number(times)}</small>`)}</div>`;
+
+/** @param {{of: string, page: {schedules?: any[], cursor?: string, problem?: string}, query: Query, writes: boolean}} props */
+export function Schedules({of, page: {schedules = [], cursor, problem}, query, writes}) {
+  const partial = Boolean(cursor || query.scheduleCursor) || query.schedule !== undefined;
+  return (schedules.length > 0 || partial || problem) && html`<${Panel} title="Schedules" get=${`${of}/schedules`} query=${scheduleQuery(query)}>
+    ${partial && html`<div class="filters"><${FilterField} id="schedule" label="Prefix" /></div>`}
+    <${Table} fixed rows=${schedules} id=${one => one.schedule} none=${problem ?? 'Nothing matches.'} columns=${[
+  text('Schedule', one => html`${one.schedule}${one.principal && html`<div><small>by ${one.principal}</small></div>`}`), text('State', State),
+  text('When', one => html`${one.cron ? html`<code>${one.cron}</code>` : `every ${one.every}`}<div><small>${one.zone}</small></div>`),
+  text('Next times', one => one.next.length > 0 && one.next.map(time)), count('Sent', 'sent'),
+  text('Last message', ({lastMessage: last}) => last && html`${time(last.scheduledAt)}<code class="figure">${last.id}</code>`), text('Last skip', Skips),
+  text('', one => writes && html`<span class="acts">${actions(one).map(action => html`<${Action} action=${action} />`)}</span>`)]} />
+    <${Pages} id="scheduleCursor" cursor=${cursor} /><//>`;
+}
