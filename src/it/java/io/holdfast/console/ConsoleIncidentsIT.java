@@ -49,7 +49,7 @@ class ConsoleIncidentsIT {
         launcher = new Launcher(home);
         launcher.embedNodes();
         launcher.useLongTimeouts();
-        var up = launcher.run(SharedCluster.COMMAND_LIMIT, "up", "1");
+        var up = launcher.run(SharedCluster.COMMAND_LIMIT, "up", "--nodes", "1");
         assertThat(up.exitCode()).as(up.output()).isZero();
         node = new Http(launcher.httpPort(1));
         page = new ConsolePage(browser, "http://127.0.0.1:" + launcher.httpPort(1));
