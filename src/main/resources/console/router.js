@@ -101,7 +101,7 @@ export async function route() {
   }
   if (found !== app.page || String(there.names) !== String(app.place.names)) {
     arrived = app.page !== null;
-    Object.assign(app, {page: found, data: undefined, error: null, notice: ''});
+    Object.assign(app, {page: found, data: undefined, error: null, notice: '', question: null});
   }
   app.place = there;
   redraw();

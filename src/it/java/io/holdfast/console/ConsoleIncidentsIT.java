@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -56,6 +57,11 @@ class ConsoleIncidentsIT {
         for (int first = 0; first < QUEUES; first += BATCH) {
             createQueues(first);
         }
+    }
+
+    @BeforeEach
+    void openConsole() {
+        browser.reset();
         page.open("help");
     }
 
