@@ -1,5 +1,6 @@
 package io.holdfast.queue.redis;
 
+import io.holdfast.core.FeatureBound;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.Mockito.doThrow;
@@ -28,7 +29,7 @@ class MirrorWorkerTest {
                 cluster,
                 store,
                 mirror,
-                () -> new QueueRestore(cluster, mock(DataGroups.class), store, mirror.queues(), InstantSource.system()),
+                () -> new QueueRestore(cluster, mock(DataGroups.class), store, mirror.queues(), InstantSource.system(), () -> FeatureBound.CURRENT),
                 new MirrorProperties(true, "holdfast", Duration.ofMillis(50)));
 
         assertThat(worker.restore()).isEqualTo(Refusal.UNREACHABLE);
