@@ -1,6 +1,7 @@
 package io.holdfast.client;
 
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,12 +17,17 @@ final class Pages {
 
     /** Returns the items of all pages, or only of the first if the query has a limit. */
     static List<JsonObject> read(ClusterClient cluster, String path, Map<String, ?> query) {
+        return read(cluster, path, query, cluster.limit);
+    }
+
+    static List<JsonObject> read(ClusterClient cluster, String path, Map<String, ?> query, Duration requestLimit) {
         var items = new ArrayList<JsonObject>();
         var parameters = new LinkedHashMap<String, Object>(query);
         while (true) {
             var target = new StringJoiner("&", path + "?", "").setEmptyValue(path);
             parameters.forEach((name, value) -> target.add(name + "=" + Request.encode(String.valueOf(value))));
-            var page = cluster.send(Request.get(target.toString())).json();
+            var page = cluster.send(Request.get(target.toString()).within(requestLimit))
+                    .json();
             items.addAll(page.objects(path.substring(path.lastIndexOf('/') + 1)));
             for (var gap : List.of("missingNodes", "unavailable", "unavailableGroups")) {
                 if (!page.list(gap).isEmpty()) {

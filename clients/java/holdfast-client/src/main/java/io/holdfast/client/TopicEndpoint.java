@@ -32,8 +32,7 @@ record TopicEndpoint(
 
     @Override
     public List<JsonObject> definitions(Duration limit) {
-        var request = Request.get(Request.path("queues") + "?limit=1000&topic=" + Request.encode(name));
-        return cluster.send(request.within(limit)).json().objects("queues").stream()
+        return Pages.read(cluster, Request.path("queues"), Map.of("topic", name), limit).stream()
                 .filter(queue -> !queue.text("whenFull").equals("skip"))
                 .toList();
     }
