@@ -15,7 +15,14 @@ public final class CronSyntax {
 
     private static final int LENGTH_MAX = 512;
     private static final Set<String> WILDCARDS = Set.of("*", "?", "*/1");
-    private static final Pattern STEP = Pattern.compile("/(\\d+)");
+    private static final Pattern STEP = Pattern.compile("/\\+?(\\d+)");
+    private static final Pattern DAYS_BEFORE_LAST = Pattern.compile("L-(\\d+)");
+
+    /** A larger offset can leave the month, and Spring then returns times in the past. */
+    private static final int DAYS_BEFORE_LAST_MAX = 27;
+
+    /** At the edges of a month, Spring's nearest weekday depends on the start of the search. */
+    private static final Pattern EDGE_WEEKDAY = Pattern.compile("\\b0*(1|28|29|30|31)W");
 
     /** The number of values of each field, beginning with the seconds. */
     private static final List<Integer> FIELD_SIZES = List.of(60, 60, 24, 31, 12, 7);
@@ -49,11 +56,11 @@ public final class CronSyntax {
             return;
         }
         var fields = fields(cron);
+        require(cron.matches("\\p{ASCII}*"), "it must consist of ASCII characters");
         require(!cron.contains("="), "specify the time zone in \"zone\"");
         require(
                 fields.size() == FIELD_SIZES.size(),
                 "it must have five fields (minute, hour, day of month, month, day of week), or six with seconds first");
-        var expression = parse(cron);
         var weekday = fields.get(DAY_OF_WEEK);
         if (!WILDCARDS.contains(weekday)) {
             require(
@@ -62,12 +69,19 @@ public final class CronSyntax {
             require(!weekday.contains("*/"), "a step over the days of the week is ambiguous; list them, as in MON,WED");
         }
         for (int i = 0; i < fields.size(); i++) {
-            int size = FIELD_SIZES.get(i);
             require(
-                    STEP.matcher(fields.get(i)).results().allMatch(step -> Integer.parseInt(step.group(1)) <= size),
+                    isAtMost(STEP, fields.get(i), FIELD_SIZES.get(i)),
                     "a step exceeds the range of its field; use \"every\" for such a period");
         }
-        require(expression.next(LocalDate.EPOCH.atStartOfDay()) != null, "it never matches; check the day and month");
+        require(
+                isAtMost(DAYS_BEFORE_LAST, fields.get(DAY_OF_MONTH), DAYS_BEFORE_LAST_MAX),
+                "not every month has that day; use at most L-" + DAYS_BEFORE_LAST_MAX);
+        require(!EDGE_WEEKDAY.matcher(fields.get(DAY_OF_MONTH)).find(), "use W with the days 2 to 27, or use LW");
+        require(parse(cron).next(LocalDate.EPOCH.atStartOfDay()) != null, "it never matches; check the day and month");
+    }
+
+    private static boolean isAtMost(Pattern number, String field, int max) {
+        return number.matcher(field).results().allMatch(match -> Double.parseDouble(match.group(1)) <= max);
     }
 
     private static void require(boolean condition, String cause) {

@@ -46,7 +46,7 @@ public final class ScheduleCalendar {
     private long nextOnWallClock(CronExpression expression, Instant after) {
         var start = after.plusMillis(1);
         var offset = rules.getOffset(start);
-        var local = expression.next(LocalDateTime.ofInstant(after, offset));
+        var local = next(expression, LocalDateTime.ofInstant(after, offset));
         if (local == null) {
             return NEVER;
         }
@@ -62,8 +62,8 @@ public final class ScheduleCalendar {
         boolean followsGap = last != null && after.isBefore(last.getInstant().plus(last.getDuration()));
         var offset = rules.getOffset(followsGap ? last.getInstant().minusMillis(1) : after);
         long first = NEVER;
-        var local = expression.next(LocalDateTime.ofInstant(after, offset));
-        for (; local != null; local = expression.next(local)) {
+        var local = next(expression, LocalDateTime.ofInstant(after, offset));
+        for (; local != null; local = next(expression, local)) {
             var instant = local.toInstant(rules.getOffset(local));
             if (instant.isAfter(after)) {
                 first = Math.min(first, instant.toEpochMilli());
@@ -74,6 +74,12 @@ public final class ScheduleCalendar {
             }
         }
         return first;
+    }
+
+    /** Guarantees progress, so that no expression can cause an endless loop. */
+    private static @Nullable LocalDateTime next(CronExpression expression, LocalDateTime after) {
+        var next = expression.next(after);
+        return next != null && next.isAfter(after) ? next : null;
     }
 
     /** Selects the latest occurrence from {@code due} to {@code now} if it is recent enough, and counts the others. */

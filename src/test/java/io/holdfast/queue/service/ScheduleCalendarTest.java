@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.holdfast.queue.ScheduleCommand.Plan;
 import io.holdfast.queue.ScheduleDefinition;
 import io.holdfast.testing.Concurrent;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Concurrent
 class ScheduleCalendarTest {
@@ -66,6 +68,10 @@ class ScheduleCalendarTest {
             0 0 12 * * ? 2027     | five fields
             0 12 * * ? *          | ?
             CRON_TZ=UTC 0 0 * * * | "zone"
+            0 0 L-40 * *          | L-27
+            5/2147483647 * * * *  | use "every"
+            0 0 1W * *            | 2 to 27
+            0 0 31w * *           | 2 to 27
             @reboot               | @daily
             """)
     void ambiguousOrImpossibleExpressionIsRejected(String cron, String cause) {
@@ -83,6 +89,22 @@ class ScheduleCalendarTest {
         assertThat(every.plan(10_000, 42_001, 2_000)).isEqualTo(new Plan(4, 40_000, 0, 50_000, 0));
         for (long now = 10_001; now < 90_000; now += 333) {
             assertThat(cron.plan(10_001, now, 5_000)).isEqualTo(every.plan(10_001, now, 5_000));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"L-27 * *", "LW * *", "2W * *", "27W * *", "31 * *", "* * 5L", "* * 1#5", "* 2 5#5"})
+    void occurrencesDoNotDependOnTheStartOfTheSearch(String days) {
+        var calendar = calendar("30 12 " + days, "UTC");
+        long end = millis("2034-01-01T00:00Z");
+        long next = calendar.after(millis("2027-01-01T00:00Z"));
+
+        for (long now = millis("2027-01-01T00:00Z"); now < end; now += 23 * 3_600_000) {
+            next = next > now ? next : calendar.after(next);
+            assertThat(Instant.ofEpochMilli(calendar.after(now)))
+                    .as("after %s", Instant.ofEpochMilli(now))
+                    .isEqualTo(Instant.ofEpochMilli(next))
+                    .isBefore("2100-01-01T00:00:00Z");
         }
     }
 }
