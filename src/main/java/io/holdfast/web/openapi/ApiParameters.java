@@ -11,10 +11,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Describes path and query parameters that several operations share once, under {@code components}, and refers to them. */
+/** Describes path and query parameters that many operations share once, under {@code components}, and refers to them. */
 final class ApiParameters {
 
-    private static final int USES_MIN = 2;
+    private static final int USES_MIN = 3;
 
     /** The path variable that names a resource of a collection. */
     private record NameVariable(String collection, String name, String description, String example) {

@@ -1,9 +1,5 @@
 package io.holdfast.web.openapi;
 
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.HashMap;
-import java.util.Comparator;
 import static java.util.Objects.requireNonNull;
 
 import io.holdfast.web.Api;
@@ -158,40 +154,32 @@ final class ApiProblems {
                 .map(Operation::getResponses)
                 .toList();
         var uses = all.stream()
-                .flatMap(responses -> responses.entrySet().stream())
-                .filter(response -> isRefusal(response.getValue()))
-                .map(Map.Entry::copyOf)
-                .collect(Collectors.groupingBy(Function.identity(), LinkedHashMap::new, Collectors.counting()));
-        var references = new HashMap<ApiResponse, ApiResponse>();
-        uses.entrySet().stream()
-                .filter(use -> use.getValue() > 1)
-                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-                .map(Map.Entry::getKey)
-                .forEachOrdered(shared -> references.put(shared.getValue(), refer(shared.getKey(), shared.getValue())));
-        all.forEach(responses -> responses.replaceAll((_, response) -> references.getOrDefault(response, response)));
+                .flatMap(responses -> responses.values().stream())
+                .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
+        all.forEach(responses -> responses.replaceAll((status, response) ->
+                isRefusal(response) && requireNonNull(uses.get(response)) > 1 ? refer(status, response) : response));
     }
 
     private static boolean isRefusal(ApiResponse response) {
         return response.getContent() != null && response.getContent().containsKey(PROBLEM_JSON);
     }
 
-    /** Names the shared response by its status, and also by its codes if a more common response has that name. */
+    /** Names the shared response by its status and codes. */
     private ApiResponse refer(String status, ApiResponse response) {
         var codes = requireNonNull(response.getContent().get(PROBLEM_JSON))
                 .getExamples()
                 .keySet();
-        var suffix = response.getHeaders().containsKey(Api.IDEMPOTENCY_KEY) ? "" : ".read";
-        boolean isTaken = components.getResponses() != null && components.getResponses().containsKey(status + suffix);
-        var name = status + (isTaken ? "." + String.join(".", codes) : "") + suffix;
+        var name = status + "." + String.join(".", codes)
+                + (response.getHeaders().containsKey(Api.IDEMPOTENCY_KEY) ? "" : ".read");
         components.addResponses(name, response);
         return new ApiResponse().$ref("#/components/responses/" + name);
     }
 
     private Example example(ProblemType type) {
         if (components.getExamples() == null || !components.getExamples().containsKey(type.code())) {
-            var problem = Problem.of(type, "...");
+            var problem = Problem.of(type, type.title() + ". The detail field describes the cause and the remedy.");
             components.addExamples(
-                    type.code(), new Example().value(problem.body(SOMEWHERE)));
+                    type.code(), new Example().summary(type.title()).value(problem.body(SOMEWHERE)));
         }
         return new Example().$ref("#/components/examples/" + type.code());
     }

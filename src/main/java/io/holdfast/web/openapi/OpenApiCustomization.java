@@ -218,9 +218,6 @@ final class OpenApiCustomization implements OpenApiCustomizer {
         if (parameter.get$ref() != null) {
             return;
         }
-        if (Boolean.FALSE.equals(parameter.getRequired())) {
-            parameter.setRequired(null); // the default
-        }
         if (parameter.getSchema() == null) {
             parameter.setSchema(new StringSchema());
         }
