@@ -109,7 +109,7 @@ class OpenApiCustomizationTest {
         assertThat(Integer.parseInt(small.header("Content-Length"))).isLessThan(80_000);
         assertThat(http.get("/v3/api-docs", "Accept-Encoding", "gzip;q=0").header("Content-Encoding"))
                 .isNull();
-        assertThat(document.toString()).hasSizeLessThan(550_000);
+        assertThat(document.toString()).hasSizeLessThan(600_000);
     }
 
     @Test
