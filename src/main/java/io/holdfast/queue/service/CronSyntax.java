@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.scheduling.support.CronExpression;
 
 /** Parses cron expressions, and rejects those that Unix cron and Spring would interpret differently. */
@@ -45,8 +46,10 @@ public final class CronSyntax {
             check(cron);
             return cron;
         } catch (IllegalArgumentException | DateTimeException e) {
-            throw new IllegalArgumentException(
-                    "\"cron\" cannot be " + RequestInput.quoted(cron) + ": " + e.getMessage(), e);
+            var cause = NestedExceptionUtils.getMostSpecificCause(e) instanceof NumberFormatException
+                    ? "each value must be a number, or a name of three letters such as MON or JAN"
+                    : e.getMessage();
+            throw new IllegalArgumentException("\"cron\" cannot be " + RequestInput.quoted(cron) + ": " + cause, e);
         }
     }
 

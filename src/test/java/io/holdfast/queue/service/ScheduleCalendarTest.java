@@ -72,6 +72,7 @@ class ScheduleCalendarTest {
             5/2147483647 * * * *  | use "every"
             0 0 1W * *            | 2 to 27
             0 0 31w * *           | 2 to 27
+            0 0 * * monday        | three letters
             @reboot               | @daily
             """)
     void ambiguousOrImpossibleExpressionIsRejected(String cron, String cause) {
