@@ -2,7 +2,7 @@
 # Runs the jobs of .ci/jobs from one queue, and records what each costs. Sourced by .ci/run.
 
 SLOTS=3
-JOB_SECONDS=1800
+JOB_SECONDS=2400
 
 JOBS=()
 declare -A STAGE WIDTH LOCK NEEDS
