@@ -1,5 +1,6 @@
 package io.holdfast.api;
 
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.api.Corrections.Correction;
@@ -33,6 +34,17 @@ class ReleasedApiTest {
 
         assertThat(released).hasSizeGreaterThan(2_000);
         assertThat(missing).as("a program may use this").isEmpty();
+    }
+
+    /** Programs with generated TypeScript types refer to components by name. */
+    @Test
+    void releasedComponentsKeepTheirNames() throws IOException {
+        var today = JsonMapper.shared().readTree(Files.readString(Path.of("docs", FILE))).path("components");
+
+        releasedDocument("49cf772")
+                .path("components")
+                .forEachEntry((kind, released) ->
+                        assertThat(today.path(kind).propertyNames()).as(kind).containsAll(released.propertyNames()));
     }
 
     private static boolean hasNow(Correction correction, String line, Set<String> today) {

@@ -124,7 +124,7 @@ class CacheController {
             content = @Content(schema = @Schema(implementation = SettingsPatches.Body.class)))
     ResponseEntity<Object> patch(
             @PathVariable String cache,
-            @Parameter(description = "The ETag that the cache must have")
+            @Parameter(description = "The ETag to patch; by default the current settings")
                     @RequestHeader(name = HttpHeaders.IF_MATCH, required = false)
                     @Nullable
                     String ifMatch,

@@ -108,7 +108,7 @@ class QueueController {
             content = @Content(schema = @Schema(implementation = SettingsPatches.Body.class)))
     ResponseEntity<Object> patch(
             @PathVariable String queue,
-            @Parameter(description = "The ETag that the queue must have")
+            @Parameter(description = "The ETag to patch; by default the current settings")
                     @RequestHeader(name = HttpHeaders.IF_MATCH, required = false)
                     @Nullable
                     String ifMatch,

@@ -58,6 +58,9 @@ final class ApiProblems {
             ProblemType.UPGRADE_UNFINISHED,
             ProblemType.OUTCOME_UNKNOWN);
 
+    /** A released component that only one operation uses. Generated types refer to its name. */
+    private static final String RELEASED = "422.idempotency-key-reused.deduplication-id-reused";
+
     /** The retryable statuses. */
     private static final Set<Integer> RETRIED = Set.of(
             ProblemType.OVERLOADED.status(),
@@ -157,7 +160,9 @@ final class ApiProblems {
                 .flatMap(responses -> responses.values().stream())
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
         all.forEach(responses -> responses.replaceAll((status, response) ->
-                isRefusal(response) && requireNonNull(uses.get(response)) > 1 ? refer(status, response) : response));
+                isRefusal(response) && (requireNonNull(uses.get(response)) > 1 || name(status, response).equals(RELEASED))
+                        ? refer(status, response)
+                        : response));
     }
 
     private static boolean isRefusal(ApiResponse response) {
@@ -165,12 +170,16 @@ final class ApiProblems {
     }
 
     /** Names the shared response by its status and codes. */
-    private ApiResponse refer(String status, ApiResponse response) {
+    private static String name(String status, ApiResponse response) {
         var codes = requireNonNull(response.getContent().get(PROBLEM_JSON))
                 .getExamples()
                 .keySet();
-        var name = status + "." + String.join(".", codes)
+        return status + "." + String.join(".", codes)
                 + (response.getHeaders().containsKey(Api.IDEMPOTENCY_KEY) ? "" : ".read");
+    }
+
+    private ApiResponse refer(String status, ApiResponse response) {
+        var name = name(status, response);
         components.addResponses(name, response);
         return new ApiResponse().$ref("#/components/responses/" + name);
     }
