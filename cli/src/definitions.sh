@@ -95,6 +95,10 @@ change_settings() { # queue or cache, name, settings as JSON
   path=/$1s/$(encoded "$2")
   fetch "$path"
   before=$(current_settings)
+  # A change to the pending mode does not carry over the old window.
+  if [ "$(say "$given" | json values deduplicationMode | tr '[:upper:]' '[:lower:]')" = pending ]; then
+    [[ $'\n'$(say "$given" | json members) = *$'\n'"deduplication$PART"* ]] || given="{\"deduplication\":null,${given#?}"
+  fi
   call PATCH "$path" "$given" 15
   [ "$STATUS" != 405 ] || fail "the cluster runs an earlier release: finish its upgrade, or use the script that its leader serves at /cli/holdfast"
   [ "$STATUS" = 200 ] || fail_request "$2 was not changed"

@@ -63,8 +63,10 @@ queue_pause() {
   time=$(option --for)
   call POST "/queues/$(encoded "$NAME")/pause" "{$body$(option_members for group)}" 15
   [ "$STATUS" = 200 ] || fail_request
-  [ -z "$(member warnings.0)" ] || note "holdfast: warning: $NAME is a subscription, so its topic now rejects the publications \
-that it would get. To pause only its consumers, resume it, and pause it with --only receive"
+  local warning
+  warning=$(member warnings.0)
+  [ -z "$warning" ] || note "holdfast: warning: ${warning%; to stop only*}; to stop only the consumers, resume $(queue_or_group), \
+and pause it with --only receive"
   print_if_json || say "Paused $what $(queue_or_group)${time:+ for $time}."
 }
 

@@ -168,7 +168,7 @@ make_work_dir() { # creates a temporary directory, which is deleted on exit
 
 # Fetches all pages of a list; prints one line per item, or the raw pages with -o json.
 pages() { # path with a query, list, fields...
-  local path=$1 cursor="" incomplete='"(missingNodes|unavailable)":\[[^]]'
+  local path=$1 cursor="" incomplete='"(missingNodes|unavailable|total":[0-9]+,"unavailableGroups)":\[[^]]'
   shift
   while :; do
     fetch "$path&cursor=$(encoded "$cursor")"

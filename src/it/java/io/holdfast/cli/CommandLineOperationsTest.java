@@ -238,6 +238,35 @@ class CommandLineOperationsTest {
     }
 
     @Test
+    void incompleteOrderOfQueuesHasAWarning() {
+        node.answers(200, "{\"queues\":[],\"total\":0,\"unavailableGroups\":[\"data-1\"]}");
+
+        assertThat(run("queue list --sort -dead").output()).contains("may be incomplete");
+    }
+
+    @Test
+    void pauseReportsTheEffectThatTheServerNames() {
+        node.answers(200, "{\"warnings\":[\"publications skip this queue; to stop only the consumers, send JSON\"]}");
+
+        assertThat(run("queue pause q").output())
+                .contains("publications skip this queue", "--only receive")
+                .doesNotContain("reject", "JSON");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"deduplicationMode":"pending"}                      | {"deduplication":null,"deduplicationMode":"pending"}
+            {"deduplicationMode":"pending","deduplication":"1m"} | {"deduplicationMode":"pending","deduplication":"1m"}
+            {"deduplicationMode":"window"}                       | {"deduplicationMode":"window"}
+            """)
+    void pendingModeDropsTheOldWindow(String given, String sent) {
+        node.answers(200, "{}").answers(200, "{}");
+
+        assertThat(run("queue set q '" + given + "'").exitCode()).isZero();
+        assertThat(node.requests().getLast().body()).isEqualTo(sent);
+    }
+
+    @Test
     void restoreWithRefusedMessagesFails() {
         node.answers(202, "{}").answers(200, "{\"restore\":{\"done\":true,\"refused\":40}}");
 

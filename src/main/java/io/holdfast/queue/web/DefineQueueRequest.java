@@ -218,7 +218,7 @@ record DefineQueueRequest(
         if (Durations.millis("deduplication", deduplication, 0) != 0) {
             throw ProblemException.badRequest(
                     "\"deduplication\" sets a time window, which \"deduplicationMode\" pending does not"
-                            + " use; omit one of them");
+                            + " use; omit one of them, or in a patch, set it to null");
         }
         return 0;
     }
