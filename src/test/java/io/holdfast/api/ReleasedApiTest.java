@@ -47,6 +47,16 @@ class ReleasedApiTest {
                         assertThat(today.path(kind).propertyNames()).as(kind).containsAll(released.propertyNames()));
     }
 
+    /** Generated clients have a class for each tag. */
+    @Test
+    void releasedOperationsKeepTheirTags() throws IOException {
+        var today = JsonMapper.shared().readTree(Files.readString(Path.of("docs", FILE))).path("paths");
+        for (var path : releasedDocument("49cf772").path("paths").properties()) {
+            path.getValue().forEachEntry((method, released) ->
+                assertThat(today.path(path.getKey()).path(method).path("tags")).as("%s %s", method, path.getKey()).isEqualTo(released.path("tags")));
+        }
+    }
+
     private static boolean hasNow(Correction correction, String line, Set<String> today) {
         return correction.now().equals(Corrections.NOTHING) || today.contains(operation(line) + correction.now());
     }

@@ -30,7 +30,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Publishes messages to topics. Subscriptions are queues; see {@link QueueController}. */
 @RestController
 @RequestMapping(Api.V1 + "/topics/{topic}/messages")
-@Tag(name = "Topics")
+@Tag(name = "Queues") // generated clients name their classes after the released tag
 class TopicController {
 
     private static final String OPTIONAL = "Whether a topic without subscriptions returns 200 instead of 404";

@@ -24,7 +24,7 @@ final class ApiOrder {
                     "Queues",
                     "Work queues: at-least-once delivery, in order within a message group, with fencing receipts"),
             tag("Caches", "Caches whose entries have versions, freshness, tags and fill leases"),
-            tag("Topics", "Publications that reach all subscribed queues whose patterns match the subject"),
+            tag("Topics", "Messages for all matching subscriptions; subscribe and publish under Queues"),
             tag("Schedules", "Recurring messages, each enqueued exactly once"),
             tag("Semaphores", "Counting semaphores with fencing tokens and wait queues"),
             tag("Elections", "Leader elections with terms"),
