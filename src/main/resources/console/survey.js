@@ -18,24 +18,32 @@ async function highest(statistic) {
 /** The message groups that have most of a large backlog. */
 async function floods() {
   const backlogs = (await highest('ready')).queues.filter(({stats}) => stats.ready >= FLOOD_MESSAGES_MIN);
-  const largest = await Promise.all(backlogs.map(async ({queue, stats}) =>
-    ({...(await get(path`/queues/${queue}/groups`, {sort: '-ready', limit: 1})).groups[0], queue, total: stats.ready})));
+  const largest = [];
+  for (const {queue, stats} of backlogs) {
+    const {groups} = await get(path`/queues/${queue}/groups`, {sort: '-ready', limit: 1});
+    largest.push({...groups[0], queue, total: stats.ready});
+  }
   return largest.filter(({ready, total}) => ready > total / 2);
 }
 
-/** A part that cannot be read is reported, and does not hide the others. @returns {Promise<Findings>} */
+/** The requests are sequential, so that slow ones do not occupy all connections of the browser. @param {Findings} found */
+async function checkQueues(found) {
+  for (const statistic of Object.keys(QUEUE_RULES)) {
+    const {queues, missing} = await highest(statistic);
+    found.queues[statistic] = queues;
+    if (missing.length > 0) {
+      found.problem = `${missing[0]} is unavailable.`;
+    }
+  }
+  found.floods = await floods();
+}
+
+/** A failure is reported with what has been found. @returns {Promise<Findings>} */
 async function find() {
   /** @type {Findings} */
   const found = {queues: {}, floods: [], limits: []};
   const parts = await Promise.allSettled([
-    ...Object.keys(QUEUE_RULES).map(async statistic => {
-      const {queues, missing} = await highest(statistic);
-      found.queues[statistic] = queues;
-      if (missing.length > 0) {
-        found.problem = `${missing[0]} is unavailable.`;
-      }
-    }),
-    floods().then(groups => { found.floods = groups; }),
+    checkQueues(found),
     hasRole('reader', 'cluster') && get('/cluster/capacity').then(({limits}) => { found.limits = limits; })]);
   found.problem ??= parts.find(part => part.status === 'rejected')?.reason.message;
   return found;

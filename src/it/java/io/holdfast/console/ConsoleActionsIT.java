@@ -182,7 +182,8 @@ class ConsoleActionsIT {
         page.open("queues/.ui");
         page.click("Add schedule");
         submit(Map.of("name", "leap", "cron", "30 2 29 2 *", "zone", "Europe/Bern", "body", "1"), "Add", "Europe/Bern");
-        submit(Map.of("zone", "Europe/Berlin"), "Add", "-02-29 02:30:00");
+        submit(Map.of("zone", "Europe/Berlin"), "Add", "leap was added.");
+        page.await("-02-29 02:30:00");
 
         page.clickInRow("leap", "Pause");
         submit(Map.of(), "Pause", "leap was paused.");
@@ -193,7 +194,7 @@ class ConsoleActionsIT {
         page.await("Last message", "schedule=leap");
 
         page.clickInRow("leap", "Resume");
-        submit(Map.of(), "Resume", "-02-29 02:30:00");
+        submit(Map.of(), "Resume", "leap was resumed.");
         page.run("await send('PUT', '/queues/.ui/schedules/leap', {every: '1s', message: {body: 1}});");
         page.await("skipping", "the previous message was unfinished");
 

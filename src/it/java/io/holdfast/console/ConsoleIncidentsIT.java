@@ -122,7 +122,8 @@ class ConsoleIncidentsIT {
 
         page.clickInRow("zeta", "Purge");
         page.fill("confirmed", "zeta");
-        confirm("Purge", "201 messages ready");
+        confirm("Purge", "1,200 messages deleted.");
+        page.await("201 messages ready");
         page.click("Limit each group");
         page.fill("groupMessagesMax", "3");
         confirm("Save", "were saved.");
