@@ -1,22 +1,21 @@
 package io.holdfast.api;
 
-import java.time.Duration;
-import io.holdfast.web.Http;
-import io.holdfast.fixture.SharedCluster;
-import io.holdfast.fixture.Lane;
-import java.util.concurrent.Executors;
-import java.util.UUID;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import static org.awaitility.Awaitility.await;
 
+import io.holdfast.fixture.Lane;
+import io.holdfast.fixture.SharedCluster;
+import io.holdfast.web.Http;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** Tests that every node reports the receives that wait on the others. */
@@ -28,9 +27,14 @@ class QueueConsumersIT {
     @Test
     void everyNodeSeesAllWaitingConsumers() {
         var launcher = SharedCluster.launcher();
-        var nodes = Stream.of(1, 2, 3).map(node -> new Http(launcher.httpPort(node))).toList();
+        var nodes = Stream.of(1, 2, 3)
+                .map(node -> new Http(launcher.httpPort(node)))
+                .toList();
         var queue = "/api/v1/queues/consumed-" + UUID.randomUUID();
-        assertThat(nodes.getFirst().put(queue, "{}", "Holdfast-Routing", "forward").status()).isEqualTo(201);
+        assertThat(nodes.getFirst()
+                        .put(queue, "{}", "Holdfast-Routing", "forward")
+                        .status())
+                .isEqualTo(201);
         var isDone = new AtomicBoolean();
         try (var workers = Executors.newVirtualThreadPerTaskExecutor()) {
             for (var node : List.of(nodes.get(1), nodes.get(2), nodes.get(2))) {

@@ -117,7 +117,8 @@ class CommandLineIT {
                 holdfast schedule describe cli.cron leap
                 holdfast queue receive cli.cron --wait 10s --ack
                 holdfast queue delete cli.cron --yes"""))
-                .contains("-02-29T02:30", "create schedule leap of cli.cron", " paused\n", "Last message", "two\nlines");
+                .contains(
+                        "-02-29T02:30", "create schedule leap of cli.cron", " paused\n", "Last message", "two\nlines");
     }
 
     @Test

@@ -93,8 +93,10 @@ class RollingUpgradeIT {
                     api.post(node, queue + "/receive", Map.of());
                 }
             }
-            assertThat(api.get(node, queue + "/stats").at("/counts/skipped").asInt()).isPositive();
-            assertThat(api.get(node, queue + "/groups").findValuesAsString("group")).containsExactly("a");
+            assertThat(api.get(node, queue + "/stats").at("/counts/skipped").asInt())
+                    .isPositive();
+            assertThat(api.get(node, queue + "/groups").findValuesAsString("group"))
+                    .containsExactly("a");
         }
     }
 

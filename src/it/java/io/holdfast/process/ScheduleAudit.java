@@ -54,11 +54,16 @@ public final class ScheduleAudit {
                 "a recent message of " + schedule,
                 () -> api.get(schedule),
                 seen -> seen.has("lastMessage")
-                        && Instant.parse(seen.at("/lastMessage/scheduledAt").asString()).isAfter(recently));
+                        && Instant.parse(seen.at("/lastMessage/scheduledAt").asString())
+                                .isAfter(recently));
         var next = next(state);
         assertThat(next).as("the next occurrence").isBefore(Instant.now().plusSeconds(2));
         int sent = state.path("sent").asInt();
-        assertThat(sent + state.path("skipped").valueStream().mapToLong(JsonNode::asLong).sum())
+        assertThat(sent
+                        + state.path("skipped")
+                                .valueStream()
+                                .mapToLong(JsonNode::asLong)
+                                .sum())
                 .as("sent and skipped occurrences of %s", state)
                 .isEqualTo(Duration.between(first, next).toSeconds());
         receiveAll(api);
@@ -75,7 +80,9 @@ public final class ScheduleAudit {
             for (var message : messages) {
                 var at = Instant.parse(message.at("/attributes/scheduled-at").asString());
                 var id = message.path("id").asString();
-                assertThat(messageIds.computeIfAbsent(at, _ -> id)).as("the message of %s", at).isEqualTo(id);
+                assertThat(messageIds.computeIfAbsent(at, _ -> id))
+                        .as("the message of %s", at)
+                        .isEqualTo(id);
             }
         } while (messages.size() == max);
     }

@@ -1,7 +1,7 @@
 package io.holdfast.queue;
 
-import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Bounds;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Text;
 import org.jspecify.annotations.Nullable;

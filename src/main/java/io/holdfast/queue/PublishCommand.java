@@ -61,7 +61,11 @@ public record PublishCommand(
 
     /** The distinct subjects of the messages. */
     public static List<Subject> subjects(List<Entry> messages) {
-        return messages.stream().map(Entry::subject).distinct().map(Subject::new).toList();
+        return messages.stream()
+                .map(Entry::subject)
+                .distinct()
+                .map(Subject::new)
+                .toList();
     }
 
     @Override

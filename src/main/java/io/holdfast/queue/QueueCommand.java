@@ -1,10 +1,10 @@
 package io.holdfast.queue;
 
-import io.holdfast.core.StoredLevel;
 import io.holdfast.core.Bounds;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.ResourceCounter;
 import io.holdfast.core.Since;
+import io.holdfast.core.StoredLevel;
 import io.holdfast.core.Text;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -284,7 +284,8 @@ public sealed interface QueueCommand extends MessagingCommand {
      *
      * @param task the name of the redrive in its events
      */
-    record RedriveMessages(Shard shard, String task, List<MessageNumber> messages) implements QueueCommand, FeatureBound {
+    record RedriveMessages(Shard shard, String task, List<MessageNumber> messages)
+            implements QueueCommand, FeatureBound {
 
         public RedriveMessages {
             messages = List.copyOf(messages);

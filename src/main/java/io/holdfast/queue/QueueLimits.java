@@ -1,8 +1,9 @@
 package io.holdfast.queue;
 
 import io.holdfast.core.Bounds;
-import org.jspecify.annotations.Nullable;
 import io.holdfast.core.Text;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Limits of queue commands. They are part of the log format and must not change: every node has to accept what is in
  * any log.

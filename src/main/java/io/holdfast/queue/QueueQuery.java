@@ -1,9 +1,9 @@
 package io.holdfast.queue;
 
-import io.holdfast.core.FeatureBound;
-import io.holdfast.core.Since;
 import io.holdfast.core.Bounds;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.RemoteQuery;
+import io.holdfast.core.Since;
 import org.jspecify.annotations.Nullable;
 
 /** Read-only queries of a queue shard. */
@@ -47,8 +47,11 @@ public sealed interface QueueQuery<A extends QueueQueryResult> extends RemoteQue
     }
 
     /** A page of the groups whose names follow {@code after}. */
-    record Groups(Shard shard, String after, int limit, @Since(FeatureBound.ISOLATION) Selection selection)
-            implements QueueQuery<QueueQueryResult.GroupViews> {
+    record Groups(
+            Shard shard,
+            String after,
+            int limit,
+            @Since(FeatureBound.ISOLATION) Selection selection) implements QueueQuery<QueueQueryResult.GroupViews> {
 
         public enum Selection {
             /** The groups that have messages other than dead letters, by name. */

@@ -1,10 +1,10 @@
 package io.holdfast.queue;
 
-import io.holdfast.core.StoredLevel;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Payload;
 import io.holdfast.core.RemoteQueryResult;
 import io.holdfast.core.Since;
+import io.holdfast.core.StoredLevel;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

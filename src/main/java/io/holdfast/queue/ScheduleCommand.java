@@ -60,7 +60,12 @@ public sealed interface ScheduleCommand extends MessagingCommand, FeatureBound {
      *
      * @param message null if the plan has no occurrence, or the nodes have no room
      */
-    record Firing(ScheduleId id, long version, long expected, Plan plan, @Nullable NewMessage message) {
+    record Firing(
+            ScheduleId id,
+            long version,
+            long expected,
+            Plan plan,
+            @Nullable NewMessage message) {
 
         public Firing withoutMessage() {
             return new Firing(id, version, expected, plan, null);
@@ -95,6 +100,8 @@ public sealed interface ScheduleCommand extends MessagingCommand, FeatureBound {
 
     @Override
     default void countResources(ResourceCounter counter) {
-        growing().forEach(id -> counter.count(ResourceCounter.Kind.QUEUE, id.shard().queue(), ""));
+        growing()
+                .forEach(id ->
+                        counter.count(ResourceCounter.Kind.QUEUE, id.shard().queue(), ""));
     }
 }

@@ -22,7 +22,12 @@ public record ScheduleHistory(
 
     /** The number of skipped occurrences by reason, and the latest of them. */
     public record Skips(
-            long overlap, long missed, long queueFull, long queuePaused, @Nullable SkipReason last, long lastAt) {}
+            long overlap,
+            long missed,
+            long queueFull,
+            long queuePaused,
+            @Nullable SkipReason last,
+            long lastAt) {}
 
     public ScheduleHistory withSkips(SkipReason reason, long count, long lastAt) {
         var more = new Skips(

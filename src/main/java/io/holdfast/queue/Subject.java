@@ -78,8 +78,10 @@ public final class Subject {
     /** The level required to read a subject. At level 6, it has the syntax of a pattern without wildcards. */
     static int featureLevel(String subject) {
         var words = words(subject);
-        boolean isPlain =
-                NameSyntax.isValid(subject) && words.size() <= WORDS_MAX && !words.contains("") && !hasWildcard(subject);
+        boolean isPlain = NameSyntax.isValid(subject)
+                && words.size() <= WORDS_MAX
+                && !words.contains("")
+                && !hasWildcard(subject);
         return isPlain || subject.isEmpty() ? FeatureBound.TOPICS : FeatureBound.ISOLATION;
     }
 
@@ -90,7 +92,8 @@ public final class Subject {
         for (var word : words) {
             if (word.isEmpty()) {
                 throw new IllegalArgumentException(
-                        "a pattern must be words separated by single dots, such as eu.de.paid, not \"" + pattern + "\"");
+                        "a pattern must be words separated by single dots, such as eu.de.paid, not \"" + pattern
+                                + "\"");
             }
             if (word.length() > 1 && hasWildcard(word)) {
                 throw new IllegalArgumentException(

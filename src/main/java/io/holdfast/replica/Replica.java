@@ -1,10 +1,10 @@
 package io.holdfast.replica;
 
-import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Command;
 import io.holdfast.core.CommandOutcome;
 import io.holdfast.core.EndsSession;
 import io.holdfast.core.Event;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Guard;
 import io.holdfast.core.GuardVerifier;
 import io.holdfast.core.InMemoryKeyValueStore;

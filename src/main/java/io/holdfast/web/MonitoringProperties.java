@@ -1,7 +1,8 @@
 package io.holdfast.web;
 
-import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
 /**
  * Bounds the memory of metrics and of the history.
  *

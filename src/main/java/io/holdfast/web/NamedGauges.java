@@ -84,7 +84,8 @@ public final class NamedGauges<V> {
 
     /** Adds a gauge that reports the maximum over all parts. */
     public void max(String meter, String description, @Nullable String unit, ToDoubleFunction<V> part) {
-        ToDoubleFunction<List<V>> max = parts -> parts.stream().mapToDouble(part).max().orElse(0);
+        ToDoubleFunction<List<V>> max =
+                parts -> parts.stream().mapToDouble(part).max().orElse(0);
         add(meter, description, unit, List.of(new Series<>(Tags.empty(), max)));
     }
 

@@ -1,25 +1,25 @@
 package io.holdfast.web;
 
-import io.holdfast.cluster.FeatureLevel;
-import io.holdfast.core.Payload;
-import java.util.TreeMap;
-import java.util.function.Predicate;
 import io.holdfast.cluster.CoordinationGroup;
-import java.util.function.Function;
-import io.holdfast.cluster.NodeMessenger;
-import tools.jackson.databind.json.JsonMapper;
-import org.springframework.stereotype.Component;
-import java.nio.charset.StandardCharsets;
-import io.holdfast.cluster.PeerState;
-import java.util.List;
-import java.util.ArrayList;
-import java.time.Duration;
+import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.MembershipState;
-import java.util.concurrent.CompletableFuture;
-import java.util.Map;
 import io.holdfast.cluster.NodeChannels;
+import io.holdfast.cluster.NodeMessenger;
+import io.holdfast.cluster.PeerState;
+import io.holdfast.core.Payload;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Creates queries for state that only another node has. Answers are JSON, so versions with different fields can mix. */
 @Component

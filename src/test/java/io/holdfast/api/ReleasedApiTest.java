@@ -1,6 +1,5 @@
 package io.holdfast.api;
 
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.api.Corrections.Correction;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import tools.jackson.databind.JsonNode;
@@ -39,7 +39,9 @@ class ReleasedApiTest {
     /** Programs with generated TypeScript types refer to components by name. */
     @Test
     void releasedComponentsKeepTheirNames() throws IOException {
-        var today = JsonMapper.shared().readTree(Files.readString(Path.of("docs", FILE))).path("components");
+        var today = JsonMapper.shared()
+                .readTree(Files.readString(Path.of("docs", FILE)))
+                .path("components");
 
         releasedDocument("49cf772")
                 .path("components")
@@ -50,10 +52,15 @@ class ReleasedApiTest {
     /** Generated clients have a class for each tag. */
     @Test
     void releasedOperationsKeepTheirTags() throws IOException {
-        var today = JsonMapper.shared().readTree(Files.readString(Path.of("docs", FILE))).path("paths");
+        var today = JsonMapper.shared()
+                .readTree(Files.readString(Path.of("docs", FILE)))
+                .path("paths");
         for (var path : releasedDocument("49cf772").path("paths").properties()) {
-            path.getValue().forEachEntry((method, released) ->
-                assertThat(today.path(path.getKey()).path(method).path("tags")).as("%s %s", method, path.getKey()).isEqualTo(released.path("tags")));
+            path.getValue()
+                    .forEachEntry((method, released) -> assertThat(
+                                    today.path(path.getKey()).path(method).path("tags"))
+                            .as("%s %s", method, path.getKey())
+                            .isEqualTo(released.path("tags")));
         }
     }
 

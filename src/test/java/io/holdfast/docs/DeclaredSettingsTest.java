@@ -54,7 +54,8 @@ class DeclaredSettingsTest {
     @ParameterizedTest
     @EnumSource
     void javaClientHasEverySetting(Kind kind) throws Exception {
-        assertThat(names(JAVA + kind.type + ".java", ".*", "with\\(\\s*\"(\\w+)\"")).hasSameElementsAs(kind.settings());
+        assertThat(names(JAVA + kind.type + ".java", ".*", "with\\(\\s*\"(\\w+)\""))
+                .hasSameElementsAs(kind.settings());
     }
 
     @ParameterizedTest

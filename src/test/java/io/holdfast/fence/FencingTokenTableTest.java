@@ -1,8 +1,8 @@
 package io.holdfast.fence;
 
-import io.holdfast.core.FeatureBound;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Guard;
 import io.holdfast.core.Rejection;
 import io.holdfast.core.Request;

@@ -67,7 +67,9 @@ class TopicMemoryTest {
 
             memory.allow(used * 100 / 87);
             Eventually.until(memory::isFull);
-            assertThat(publish(group, "paid", 1)).returns(1, Publication::queues).returns(1, Publication::skipped);
+            assertThat(publish(group, "paid", 1))
+                    .returns(1, Publication::queues)
+                    .returns(1, Publication::skipped);
 
             memory.allow(used / 2);
             Eventually.until(() -> memory.excessBytes(group.name(), 100) > 0);

@@ -1,10 +1,10 @@
 package io.holdfast.replica;
 
-import io.holdfast.core.FeatureBound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.UsageTally;
 import io.holdfast.core.Command;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Limit;
 import io.holdfast.core.LimitConsumer;

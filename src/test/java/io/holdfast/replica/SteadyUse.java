@@ -1,6 +1,5 @@
 package io.holdfast.replica;
 
-import io.holdfast.core.FeatureBound;
 import io.holdfast.apikey.ApiKeyCommand;
 import io.holdfast.apikey.ApiKeyHash;
 import io.holdfast.apikey.ApiKeyId;
@@ -19,6 +18,7 @@ import io.holdfast.cache.catalog.CacheCatalogPrimitive;
 import io.holdfast.cache.partition.CachePrimitive;
 import io.holdfast.core.Access;
 import io.holdfast.core.Command;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Guard;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Owner;
@@ -236,7 +236,8 @@ final class SteadyUse {
     }
 
     private Result apply(Replica replica, @Nullable Guard guard, Command command) {
-        var request = new Request(new IdempotencyKey(principal, name()), 0, null, guard, command, FeatureBound.CURRENT, 0);
+        var request =
+                new Request(new IdempotencyKey(principal, name()), 0, null, guard, command, FeatureBound.CURRENT, 0);
         var result = replica.apply(new LogEntry(now, List.of(request)))
                 .outcomes()
                 .getFirst()

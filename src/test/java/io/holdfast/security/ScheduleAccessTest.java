@@ -55,7 +55,8 @@ class ScheduleAccessTest {
     void principalOutlivesItsKeyAndAPause() {
         admin.delete("/api/v1/keys/" + writer.key());
 
-        assertThat(admin.post(queue + "/schedules/a/pause", "").string("principal")).isEqualTo(writer.principal());
+        assertThat(admin.post(queue + "/schedules/a/pause", "").string("principal"))
+                .isEqualTo(writer.principal());
     }
 
     @Test

@@ -54,7 +54,10 @@ class TopicAccessTest {
         var session = "{\"session\":\"" + owner.session() + '"';
         owner.put(QUEUE + "c", session + "}");
 
-        assertThat(admin.with("operator").put(QUEUE + "c", session + ",\"messagesMax\":5}").status()).isEqualTo(200);
+        assertThat(admin.with("operator")
+                        .put(QUEUE + "c", session + ",\"messagesMax\":5}")
+                        .status())
+                .isEqualTo(200);
         assertThat(owner.get(QUEUE + "c").string("messagesMax")).isEqualTo("5");
         assertThat(admin.put(QUEUE + "d", session + "}").status()).isEqualTo(403);
     }

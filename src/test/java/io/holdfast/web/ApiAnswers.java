@@ -168,7 +168,9 @@ public final class ApiAnswers {
                     }
                 }
                 case "anyOf" -> {
-                    if (word.getValue().valueStream().noneMatch(one -> violations(one, value).isEmpty())) {
+                    if (word.getValue()
+                            .valueStream()
+                            .noneMatch(one -> violations(one, value).isEmpty())) {
                         wrong.add("%s is none of %s but %s".formatted(where, word.getValue(), value));
                     }
                 }

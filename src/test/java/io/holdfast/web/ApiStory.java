@@ -1,21 +1,21 @@
 package io.holdfast.web;
 
-import static org.junit.jupiter.api.Assertions.assertAll;
-import java.util.Optional;
-import org.springframework.web.util.UriComponentsBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.springframework.web.util.UriComponentsBuilder;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -95,7 +95,12 @@ public final class ApiStory {
             compare(name, expected, answer.json());
         }
         var violations = new ApiAnswers(document)
-                .violations(step.method(), path(step), answer.status(), answer.headers().map(), answer.text());
+                .violations(
+                        step.method(),
+                        path(step),
+                        answer.status(),
+                        answer.headers().map(),
+                        answer.text());
         assertThat(violations).as(name).isEmpty();
     }
 
@@ -144,7 +149,8 @@ public final class ApiStory {
         var values = new LinkedHashMap<String, String>();
         for (var parameter : ApiAnswers.parameters(document, step.operation())) {
             var value = parameter.has("example") ? parameter.path("example") : parameter.at("/schema/default");
-            if (parameter.path("in").asString().equals(location) && !value.asString("").isEmpty()) {
+            if (parameter.path("in").asString().equals(location)
+                    && !value.asString("").isEmpty()) {
                 values.put(parameter.path("name").asString(), put(value.asString()));
             }
         }

@@ -1,16 +1,16 @@
 package io.holdfast.cache.service;
 
-import java.util.Comparator;
-import io.holdfast.cache.catalog.CacheDefinition;
 import static io.holdfast.cache.catalog.CacheCatalogPrimitive.CACHES;
 
 import io.holdfast.cache.CacheName;
 import io.holdfast.cache.CacheQueryResult.PartView;
+import io.holdfast.cache.catalog.CacheDefinition;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.web.LocalViews;
 import io.holdfast.web.NamedGauges;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,9 +65,7 @@ final class CacheMeters {
     /** Updates all gauges. */
     void measure() {
         var partitions = new LinkedHashMap<String, List<PartView>>();
-        coordinationGroup
-                .readLocal(CACHES, (catalog, _) -> catalog.list("", null, Integer.MAX_VALUE))
-                .stream()
+        coordinationGroup.readLocal(CACHES, (catalog, _) -> catalog.list("", null, Integer.MAX_VALUE)).stream()
                 .sorted(Comparator.comparingLong(CacheDefinition::birth))
                 .forEachOrdered(cache -> partitions.put(cache.cache().value(), led(cache.cache())));
         gauges.update(partitions);

@@ -103,8 +103,7 @@ class CacheServiceConfiguration {
     @Bean
     PeriodicTask cacheCounterCleanup(CacheRouter cacheRouter, CounterCleanup counters) {
         Predicate<CacheName> exists = cache -> cacheRouter.known(cache) != null || cacheRouter.find(cache) != null;
-        return new PeriodicTask(
-                "cache-counter-reconciler", CacheMeters.PAUSE, () -> counters.retain(exists));
+        return new PeriodicTask("cache-counter-reconciler", CacheMeters.PAUSE, () -> counters.retain(exists));
     }
 
     @Bean

@@ -1,7 +1,5 @@
 package io.holdfast.cache.web;
 
-import io.holdfast.web.NamedGauges;
-import java.util.Comparator;
 import static io.holdfast.cache.catalog.CacheCatalogPrimitive.CACHES;
 
 import io.holdfast.cache.CacheQueryResult.PartView;
@@ -10,12 +8,14 @@ import io.holdfast.cache.service.CacheRouter;
 import io.holdfast.cache.service.CacheStats;
 import io.holdfast.cache.service.ReadCounters;
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.web.NamedGauges;
 import io.holdfast.web.history.HistorySeries;
 import io.holdfast.web.history.HistorySeries.Aggregation;
 import io.holdfast.web.history.HistorySource;
 import io.holdfast.web.history.HistorySubject;
 import io.holdfast.web.history.SampleRecorder;
 import io.holdfast.web.history.SampleRecorder.Part;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.springframework.stereotype.Component;
@@ -56,11 +56,14 @@ final class CacheHistorySource implements HistorySource {
     public void record(SampleRecorder recorder) {
         recorder.total(KIND, SERIES, List.of(), reads(Map.of())); // zeros if there are no caches
         var caches = coordinationGroup.readLocal(CACHES, (catalog, _) -> catalog.list("", null, Integer.MAX_VALUE));
-        for (var cache : caches.stream().sorted(Comparator.comparingLong(CacheDefinition::birth)).toList()) {
+        for (var cache : caches.stream()
+                .sorted(Comparator.comparingLong(CacheDefinition::birth))
+                .toList()) {
             var partitions = cacheRouter.statsSources(cache.cache()).stream()
                     .map(Part::of)
                     .toList();
-            recorder.resource(subject(cache), SERIES, partitions, reads(readCounters.of(cache.cache())), NamedGauges.NAMES_MAX);
+            recorder.resource(
+                    subject(cache), SERIES, partitions, reads(readCounters.of(cache.cache())), NamedGauges.NAMES_MAX);
         }
     }
 

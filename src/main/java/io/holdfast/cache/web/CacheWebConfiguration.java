@@ -93,8 +93,7 @@ class CacheWebConfiguration {
                 OperationDocs.of("getCacheStats", StatsView.class),
                 OperationDocs.of("listCacheNodes", NodesView.class),
                 OperationDocs.of("listCacheClients", ClientsView.class).needsNoMajority(),
-                OperationDocs.of("openCacheLease", ClientLeaseView.class)
-                        .reads(),
+                OperationDocs.of("openCacheLease", ClientLeaseView.class).reads(),
                 OperationDocs.of("pollCacheLease", ClientLeaseView.class)
                         .reads()
                         .needsNoMajority(),
@@ -114,7 +113,6 @@ class CacheWebConfiguration {
                 OperationDocs.of("incrementCacheEntry", CountView.class),
                 OperationDocs.of("getCacheEntries", ItemsView.class).reads(),
                 OperationDocs.of("putCacheEntries", ItemsView.class),
-                OperationDocs.of("deleteCacheEntries", ItemsView.class)
-                        .removes());
+                OperationDocs.of("deleteCacheEntries", ItemsView.class).removes());
     }
 }

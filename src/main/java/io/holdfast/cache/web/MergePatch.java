@@ -38,7 +38,6 @@ final class MergePatch {
         if (target == null) {
             throw new ProblemException(CacheProblems.notJson(key));
         }
-        return ValueCompression.content(
-                content.type(), mapper.writeValueAsBytes(JsonMergePatch.merge(target, change)));
+        return ValueCompression.content(content.type(), mapper.writeValueAsBytes(JsonMergePatch.merge(target, change)));
     }
 }

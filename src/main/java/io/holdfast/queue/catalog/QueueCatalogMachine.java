@@ -51,7 +51,10 @@ public final class QueueCatalogMachine extends CatalogMachine<QueueCatalogComman
     /** @param subscriptions includes the temporary ones */
     public record TopicSummary(TopicName topic, int subscriptions, int temporary) {}
 
-    private record Head(long changed, int queues, @Since(FeatureBound.ISOLATION) @Nullable Payload deletedNames) {}
+    private record Head(
+            long changed,
+            int queues,
+            @Since(FeatureBound.ISOLATION) @Nullable Payload deletedNames) {}
 
     private final QueueIndex<TopicName> byTopic = new QueueIndex<>();
     private final QueueIndex<SessionId> bySession = new QueueIndex<>();

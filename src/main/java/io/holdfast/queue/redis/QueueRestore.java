@@ -209,7 +209,10 @@ final class QueueRestore {
         var live = rows.stream().filter(row -> !row.isExpired(now)).toList();
         List<SendOutcome> outcomes = live.isEmpty()
                 ? List.of()
-                : send(stream, rows, live.stream().map(row -> row.newMessage(now)).toList());
+                : send(
+                        stream,
+                        rows,
+                        live.stream().map(row -> row.newMessage(now)).toList());
         int taken = (int) outcomes.stream().takeWhile(SendOutcome.SENT::equals).count();
         var all = restored;
         restored = new Restored(

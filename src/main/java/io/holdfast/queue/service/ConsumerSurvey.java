@@ -1,23 +1,23 @@
 package io.holdfast.queue.service;
 
-import io.holdfast.queue.catalog.QueueDefinition;
-import io.holdfast.queue.Shard;
-import io.holdfast.web.NodeQueries;
-import java.util.TreeMap;
-import io.holdfast.queue.QueueQueryResult;
-import io.holdfast.queue.QueueName;
-import io.holdfast.core.FeatureBound;
-import java.util.TreeSet;
-import org.springframework.stereotype.Component;
-import io.holdfast.queue.QueueQuery;
-import java.util.List;
-import java.util.ArrayList;
-import java.time.Duration;
 import io.holdfast.cluster.ClusterException;
-import org.jspecify.annotations.Nullable;
 import io.holdfast.cluster.NodeChannels;
+import io.holdfast.core.FeatureBound;
+import io.holdfast.queue.QueueName;
+import io.holdfast.queue.QueueQuery;
+import io.holdfast.queue.QueueQueryResult;
+import io.holdfast.queue.Shard;
+import io.holdfast.queue.catalog.QueueDefinition;
+import io.holdfast.web.NodeQueries;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /** Collects the consumers of a queue: their receives from all nodes, and their messages in flight from the shards. */
 @Component
@@ -88,7 +88,8 @@ public final class ConsumerSurvey {
 
     public WaiterCount waiters(QueueDefinition queue) {
         var answers = waiterQuery.askReachable(queue.queue().value(), TIMEOUT);
-        return new WaiterCount(answers.byNode().values().stream().mapToLong(Integer::longValue).sum(), answers.missing());
+        return new WaiterCount(
+                answers.byNode().values().stream().mapToLong(Integer::longValue).sum(), answers.missing());
     }
 
     public ConsumerReport consumers(QueueDefinition queue) {
@@ -116,7 +117,9 @@ public final class ConsumerSurvey {
     private Optional<List<QueueQueryResult.HolderCount>> holders(QueueDefinition queue, Shard shard) {
         try {
             return shardRouter.supports(FeatureBound.ISOLATION)
-                    ? Optional.of(shardRouter.ask(queue, new QueueQuery.Holders(shard)).holders())
+                    ? Optional.of(shardRouter
+                            .ask(queue, new QueueQuery.Holders(shard))
+                            .holders())
                     : Optional.empty();
         } catch (ClusterException _) {
             return Optional.empty();

@@ -98,7 +98,9 @@ public final class CronSyntax {
     }
 
     static boolean matchesEveryHour(String cron) {
-        return cron.startsWith("@") ? cron.equalsIgnoreCase("@hourly") : WILDCARDS.contains(fields(cron).get(HOUR));
+        return cron.startsWith("@")
+                ? cron.equalsIgnoreCase("@hourly")
+                : WILDCARDS.contains(fields(cron).get(HOUR));
     }
 
     private static List<String> fields(String cron) {

@@ -37,7 +37,8 @@ final class MajorityClock implements ScheduleClock {
     MajorityClock(Supplier<List<String>> voters, NodeMessenger messenger, InstantSource own) {
         this.voters = voters;
         this.messenger = messenger;
-        messenger.receive(_ -> new Payload(ByteBuffer.allocate(Long.BYTES).putLong(own.millis()).array()));
+        messenger.receive(_ -> new Payload(
+                ByteBuffer.allocate(Long.BYTES).putLong(own.millis()).array()));
     }
 
     @Override
@@ -63,7 +64,8 @@ final class MajorityClock implements ScheduleClock {
         var pending = new ArrayList<>(nodes.stream().map(this::offsetOf).toList());
         var offsets = new ArrayList<Long>();
         while (!pending.isEmpty() && !agree(offsets, majority)) {
-            CompletableFuture.anyOf(pending.toArray(CompletableFuture<?>[]::new)).join();
+            CompletableFuture.anyOf(pending.toArray(CompletableFuture<?>[]::new))
+                    .join();
             var done = pending.stream().filter(CompletableFuture::isDone).toList();
             done.forEach(response -> response.join().ifPresent(offsets::add));
             pending.removeAll(done);

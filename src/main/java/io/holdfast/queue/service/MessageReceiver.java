@@ -1,9 +1,9 @@
 package io.holdfast.queue.service;
 
-import io.holdfast.core.FeatureBound;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.DataGroupReply;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.MessageLease;
 import io.holdfast.queue.QueueCommand.Receive;
 import io.holdfast.queue.QueueLimits;
@@ -216,8 +216,7 @@ public final class MessageReceiver {
             received.recover(order(queue, from, false));
             return received.result();
         }
-        boolean there = receiveOptions.waitMillis() == 0
-                || await(received, groups, activity);
+        boolean there = receiveOptions.waitMillis() == 0 || await(received, groups, activity);
         if (there && received.receivedMessages.isEmpty()) {
             waiters.yieldToWaiters(queue.queue(), groups, receiveOptions.max());
             received.fill(order(queue, from, false), WaitLine.UNLIMITED);
@@ -228,7 +227,8 @@ public final class MessageReceiver {
     /** Adds the caller to the consumers of the queue. */
     RecentConsumers.Activity recordConsumer(
             QueueDefinition queue, ReceiveOptions receiveOptions, DataGroupMutation mutation) {
-        return consumers.record(queue.birth(), receiveOptions.consumer(), mutation.caller().address());
+        return consumers.record(
+                queue.birth(), receiveOptions.consumer(), mutation.caller().address());
     }
 
     /** Whether a receive with these options could take a message that is due to a waiting one. */

@@ -1,17 +1,17 @@
 package io.holdfast.queue.service;
 
-import io.holdfast.queue.catalog.QueueDefinition;
-import java.util.LinkedHashMap;
-import io.holdfast.web.Results;
 import io.holdfast.cluster.DataGroupReply;
-import java.util.ArrayList;
-import java.util.List;
-import io.holdfast.web.routing.DataGroupMutation;
-import io.holdfast.web.Problem;
 import io.holdfast.queue.QueueCommand.MessageNumber;
 import io.holdfast.queue.QueueCommand.RedriveMessages;
 import io.holdfast.queue.QueueResult.RedriveOutcome;
 import io.holdfast.queue.QueueResult.Redriven;
+import io.holdfast.queue.catalog.QueueDefinition;
+import io.holdfast.web.Problem;
+import io.holdfast.web.Results;
+import io.holdfast.web.routing.DataGroupMutation;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 
 /** Redrives dead letters by their ids, with one command for each shard. */
 public final class MessageRedrive {
@@ -29,7 +29,9 @@ public final class MessageRedrive {
     public List<Skipped> redrive(QueueDefinition queue, String task, List<MessageId> ids, DataGroupMutation mutation) {
         var commands = commands(queue, task, ids);
         var replies = shardRouter.each(
-                commands, command -> shardRouter.submit(queue, mutation, "v" + command.shard().number(), command));
+                commands,
+                command -> shardRouter.submit(
+                        queue, mutation, "v" + command.shard().number(), command));
         if (!replies.isEmpty() && replies.stream().allMatch(DataGroupReply::replayed)) {
             mutation.replayed();
         }
@@ -37,7 +39,9 @@ public final class MessageRedrive {
         ids.forEach(id -> outcomes.put(id, RedriveOutcome.UNKNOWN));
         for (int i = 0; i < commands.size(); i++) {
             var command = commands.get(i);
-            var results = Results.expect(replies.get(i).result(), Redriven.class).messages().iterator();
+            var results = Results.expect(replies.get(i).result(), Redriven.class)
+                    .messages()
+                    .iterator();
             for (var message : command.messages()) {
                 outcomes.put(new MessageId(command.shard().number(), message.value()), results.next());
             }

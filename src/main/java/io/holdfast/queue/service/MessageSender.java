@@ -1,7 +1,5 @@
 package io.holdfast.queue.service;
 
-import io.holdfast.web.RequestInput;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.cluster.NoLeaderException;
@@ -9,6 +7,7 @@ import io.holdfast.cluster.NoRoomException;
 import io.holdfast.cluster.NotLeaderException;
 import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.cluster.OverloadedException;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.NewMessage;
 import io.holdfast.queue.QueueCommand.Send;
 import io.holdfast.queue.QueueLimits;
@@ -21,6 +20,7 @@ import io.holdfast.web.CapacityProblems;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
+import io.holdfast.web.RequestInput;
 import io.holdfast.web.Results;
 import io.holdfast.web.routing.DataGroupMutation;
 import java.util.ArrayList;
@@ -169,7 +169,8 @@ public final class MessageSender {
     private PartReply send(QueueDefinition queue, Part part, MessageTraceContext trace, DataGroupMutation mutation) {
         try {
             var name = Integer.toString(part.shard().number());
-            var send = new Send(part.shard(), trace.addTo(part.messages()), shardRouter.supports(FeatureBound.ORDERED_BATCHES));
+            var send = new Send(
+                    part.shard(), trace.addTo(part.messages()), shardRouter.supports(FeatureBound.ORDERED_BATCHES));
             return new PartReply(part, submit(queue, mutation, name, send), null);
         } catch (ClusterException e) {
             return new PartReply(part, null, e);

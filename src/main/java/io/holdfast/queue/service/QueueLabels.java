@@ -1,13 +1,14 @@
 package io.holdfast.queue.service;
 
-import java.time.Duration;
-import io.holdfast.web.NamedGauges;
-import io.holdfast.queue.catalog.QueueDefinition;
-import io.holdfast.queue.catalog.QueueCatalogPrimitive;
-import java.util.Comparator;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.core.Limit;
+import io.holdfast.queue.catalog.QueueCatalogPrimitive;
+import io.holdfast.queue.catalog.QueueDefinition;
+import io.holdfast.web.NamedGauges;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+
 /**
  * Assigns the metric labels of one measurement. The oldest permanent queues have their own, so that a new queue never
  * displaces an existing series. As many others have one while they need attention, so that alerts can name them.

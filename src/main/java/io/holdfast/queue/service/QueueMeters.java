@@ -1,17 +1,16 @@
 package io.holdfast.queue.service;
 
-import java.util.stream.Stream;
-import java.util.HashMap;
-import java.util.ArrayList;
-
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.queue.QueueQueryResult.Flow;
 import io.holdfast.web.NamedGauges;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** Gauges of the shards that this node leads. */
 final class QueueMeters {
@@ -37,7 +36,11 @@ final class QueueMeters {
                         "in-flight", shard -> shard.view().inFlight(),
                         "delayed", shard -> shard.view().delayed(),
                         "dead", shard -> shard.view().dead()));
-        gauges.sum("holdfast.queue.size", "Payloads in the shards that this node leads", "bytes", shard -> shard.view().bytes());
+        gauges.sum(
+                "holdfast.queue.size",
+                "Payloads in the shards that this node leads",
+                "bytes",
+                shard -> shard.view().bytes());
         gauges.longest(
                 "holdfast.queue.oldest.ready",
                 "How long the oldest receivable message has waited",

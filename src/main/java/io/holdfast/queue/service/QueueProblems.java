@@ -1,14 +1,14 @@
 package io.holdfast.queue.service;
 
-import io.holdfast.queue.QueueSettings;
-import io.holdfast.queue.QueueResult.RedriveOutcome;
 import io.holdfast.cluster.QueueMirrorControl;
 import io.holdfast.core.Bounds;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueName;
 import io.holdfast.queue.QueueResult.Acceptance;
 import io.holdfast.queue.QueueResult.Reason;
+import io.holdfast.queue.QueueResult.RedriveOutcome;
 import io.holdfast.queue.QueueResult.TooManyCopies;
+import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.TopicName;
 import io.holdfast.queue.catalog.QueueCatalogMachine;
 import io.holdfast.queue.catalog.QueueCatalogResult;
@@ -194,7 +194,8 @@ public final class QueueProblems {
                         .with("scope", "group")
                         .retryAfterSeconds(1);
             case GROUP_PAUSED ->
-                paused(queue, "the message's group in " + queue, "accepts no messages").with("scope", "group");
+                paused(queue, "the message's group in " + queue, "accepts no messages")
+                        .with("scope", "group");
             case GROUP_ORDERED -> Problem.of(ProblemType.BAD_REQUEST, queue + ": " + QueueSettings.ORDERED_GROUPS);
             case IDS_EXHAUSTED ->
                 Problem.of(

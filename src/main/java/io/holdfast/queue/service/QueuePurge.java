@@ -1,12 +1,11 @@
 package io.holdfast.queue.service;
 
-import io.holdfast.web.RequestInput;
-import org.jspecify.annotations.Nullable;
-import io.holdfast.web.ProblemException;
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.QueueCommand.Purge;
 import io.holdfast.queue.QueueResult.Purged;
 import io.holdfast.queue.catalog.QueueDefinition;
+import io.holdfast.web.ProblemException;
+import io.holdfast.web.RequestInput;
 import io.holdfast.web.Results;
 import io.holdfast.web.routing.DataGroupMutation;
 import java.time.Duration;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Purges a queue by repeating purge commands, up to a time limit. */
@@ -93,7 +93,8 @@ public final class QueuePurge {
             if (isLate.getAsBoolean()) {
                 return new Sum(messages, List.of(new MessageId(shard.number(), purged.upTo())));
             }
-            purged = submit.apply(new Purge(shard, first.states(), first.ageMillisMin(), purged.upTo(), first.group()), step);
+            purged = submit.apply(
+                    new Purge(shard, first.states(), first.ageMillisMin(), purged.upTo(), first.group()), step);
             messages += purged.messages();
         }
         return new Sum(messages, List.of());

@@ -1,12 +1,12 @@
 package io.holdfast.queue.service;
 
-import io.holdfast.web.MonitoringProperties;
-import io.micrometer.core.instrument.Gauge;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.queue.catalog.QueueCatalogMachine;
 import io.holdfast.queue.catalog.QueueCatalogPrimitive;
+import io.holdfast.web.MonitoringProperties;
 import io.holdfast.web.StateMeters;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;

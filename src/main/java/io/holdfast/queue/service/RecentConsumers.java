@@ -1,12 +1,12 @@
 package io.holdfast.queue.service;
 
-import java.time.Duration;
-import java.util.function.LongSupplier;
-import java.util.concurrent.TimeUnit;
-import com.github.benmanes.caffeine.cache.Caffeine;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 
 /** Remembers, in memory, which consumers have sent receives to this node. */
 final class RecentConsumers {

@@ -1,16 +1,16 @@
 package io.holdfast.queue.service;
 
-import java.util.HashMap;
-import io.holdfast.web.MonitoringProperties;
-import java.util.ArrayList;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.NodeChannels;
 import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.queue.ScheduleRow;
+import io.holdfast.web.MonitoringProperties;
 import io.holdfast.web.NamedGauges;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -52,7 +52,8 @@ class ScheduleConfiguration {
             for (var queue : QueueLabels.byPrecedence(coordinationGroup)) {
                 var rows = byQueue.get(queue.queue().value());
                 if (rows != null) {
-                    var label = labels.assign(queue, rows.stream().anyMatch(row -> needsAttention(row, runtime.clock())));
+                    var label =
+                            labels.assign(queue, rows.stream().anyMatch(row -> needsAttention(row, runtime.clock())));
                     byLabel.computeIfAbsent(label, _ -> new ArrayList<>()).addAll(rows);
                 }
             }
@@ -69,7 +70,9 @@ class ScheduleConfiguration {
     }
 
     private static long latenessMillis(ScheduleRow row, InstantSource clock) {
-        return row.status().paused() ? 0 : Math.max(0, clock.millis() - row.status().due());
+        return row.status().paused()
+                ? 0
+                : Math.max(0, clock.millis() - row.status().due());
     }
 
     /** @param clock the node's own clock, which also reveals a delay that the clocks of other nodes cause */

@@ -108,8 +108,8 @@ public final class ScheduleOperations {
     /** @param from the first name of the page; null for the first page */
     public SchedulePage list(String queue, String prefix, @Nullable String from, int limit) {
         var start = position(queue, from == null || from.compareTo(prefix) < 0 ? prefix : from);
-        Predicate<ScheduleRow> isListed =
-                row -> row.id().shard().equals(start.id().shard()) && row.id().name().startsWith(prefix);
+        Predicate<ScheduleRow> isListed = row ->
+                row.id().shard().equals(start.id().shard()) && row.id().name().startsWith(prefix);
         var page = read(start.group(), new ListSchedules(start.id(), limit));
         var next = page.next();
         return new SchedulePage(
@@ -128,7 +128,8 @@ public final class ScheduleOperations {
             var page = reader.apply(group, new ListSchedules(null, PAGE_ROWS));
             while (page != null) {
                 for (var row : page.rows()) {
-                    byQueue.computeIfAbsent(row.id().shard().queue().value(), _ -> new ArrayList<>()).add(row);
+                    byQueue.computeIfAbsent(row.id().shard().queue().value(), _ -> new ArrayList<>())
+                            .add(row);
                 }
                 var next = page.next();
                 page = next == null ? null : reader.apply(group, new ListSchedules(next.id(), PAGE_ROWS));
@@ -167,7 +168,8 @@ public final class ScheduleOperations {
         var command = definition(target, definition, activity, ifVersion);
         // Otherwise the shard could be missing, or belong to a deleted queue of the same name.
         var shard = target.id().shard();
-        if (target.group().ask(new QueueQuery.OfShard(shard)).birth() != target.queue().birth()) {
+        if (target.group().ask(new QueueQuery.OfShard(shard)).birth()
+                != target.queue().birth()) {
             shardRouter.configure(target.queue(), shard);
         }
         return expect(target, submit(target, "", command, mutation), ScheduleChanged.class);
@@ -177,7 +179,8 @@ public final class ScheduleOperations {
     public ScheduleRow setActivity(Target target, Activity activity, DataGroupMutation mutation) {
         for (int attempt = 1; ; attempt++) {
             var row = get(target);
-            var command = definition(target, row.definition(), activity, row.status().version());
+            var command =
+                    definition(target, row.definition(), activity, row.status().version());
             var result = submit(target, Integer.toString(attempt), command, mutation);
             if (result instanceof ScheduleChanged || attempt == ATTEMPTS_MAX) {
                 var status = expect(target, result, ScheduleChanged.class).status();
@@ -203,7 +206,8 @@ public final class ScheduleOperations {
         long now = clock.millis();
         var message = ScheduleMessages.of(row, MANUAL_RUN.format(Instant.ofEpochMilli(now)));
         var result = submit(target, "", new ScheduleCommand.RunSchedule(row.id(), now, message), mutation);
-        var acceptance = expect(target, result, QueueResult.Sent.class).messages().getFirst();
+        var acceptance =
+                expect(target, result, QueueResult.Sent.class).messages().getFirst();
         if (!acceptance.fate().isAccepted()) {
             throw new ProblemException(QueueProblems.refused(target.queue().queue(), acceptance));
         }

@@ -77,7 +77,9 @@ final class ScheduleTrigger {
                     return;
                 }
                 var plans = new HashMap<PlanKey, Plan>();
-                submit(group, due.rows().stream().map(row -> firing(row, now, plans)).toList());
+                submit(
+                        group,
+                        due.rows().stream().map(row -> firing(row, now, plans)).toList());
             }
         } catch (ClusterException | FeatureMissingException e) {
             LOG.debug("the schedules of {} will be retried: {}", group.name(), e.getMessage());
@@ -95,7 +97,8 @@ final class ScheduleTrigger {
                 new PlanKey(definition.timing(), due, definition.catchUpMillis()), key -> plan(key, now));
         var message = plan.occurrence() == 0
                 ? null
-                : ScheduleMessages.of(row, Instant.ofEpochMilli(plan.occurrence()).toString());
+                : ScheduleMessages.of(
+                        row, Instant.ofEpochMilli(plan.occurrence()).toString());
         return new Firing(row.id(), row.status().version(), due, plan, message);
     }
 
@@ -114,7 +117,8 @@ final class ScheduleTrigger {
             propose(group, firings);
         } catch (NoRoomException _) {
             var refused = new ArrayList<Firing>();
-            var byShard = firings.stream().collect(Collectors.groupingBy(firing -> firing.id().shard()));
+            var byShard = firings.stream()
+                    .collect(Collectors.groupingBy(firing -> firing.id().shard()));
             for (var ofShard : byShard.values()) {
                 try {
                     propose(group, ofShard);

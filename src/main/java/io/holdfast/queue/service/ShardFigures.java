@@ -1,12 +1,12 @@
 package io.holdfast.queue.service;
 
-import io.holdfast.queue.catalog.QueueDefinition;
-import io.holdfast.queue.Shard;
-import io.holdfast.queue.QueueSettings;
-import io.holdfast.queue.QueueQueryResult.ShardView;
 import io.holdfast.cluster.ClusterException;
-import org.jspecify.annotations.Nullable;
 import io.holdfast.queue.QueueQuery.OfShard;
+import io.holdfast.queue.QueueQueryResult.ShardView;
+import io.holdfast.queue.QueueSettings;
+import io.holdfast.queue.Shard;
+import io.holdfast.queue.catalog.QueueDefinition;
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 
 /** The statistics of a shard, with the figures that are derived from them. */

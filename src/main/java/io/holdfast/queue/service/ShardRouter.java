@@ -1,6 +1,5 @@
 package io.holdfast.queue.service;
 
-import io.holdfast.core.FeatureBound;
 import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
 
 import io.holdfast.cluster.ClusterException;
@@ -10,6 +9,7 @@ import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.cluster.DataGroups;
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Request;
 import io.holdfast.placement.HashSlots;
 import io.holdfast.placement.SlotTable;

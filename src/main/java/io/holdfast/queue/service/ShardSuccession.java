@@ -18,13 +18,15 @@ final class ShardSuccession {
     /** The highest sequence of the other groups, at which a new shard must start; 0 if the shard exists already. */
     static long firstSequence(ShardRouter router, QueueDefinition queue, Shard shard) {
         var target = router.groupOf(queue, shard);
-        var others = router.groups().stream().filter(group -> !group.equals(target)).toList();
+        var others =
+                router.groups().stream().filter(group -> !group.equals(target)).toList();
         if (others.isEmpty() || exists(target, shard, queue.birth())) {
             return 0;
         }
         // A predecessor that has missed its deletion must not issue numbers after the sequence has been read.
         var drop = new Drop(shard, queue.birth() - 1);
-        return Collections.max(router.each(others, group -> ShardRouter.propose(group, drop).sequence()));
+        return Collections.max(
+                router.each(others, group -> ShardRouter.propose(group, drop).sequence()));
     }
 
     private static boolean exists(DataGroup group, Shard shard, long birth) {

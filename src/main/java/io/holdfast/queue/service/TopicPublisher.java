@@ -140,7 +140,9 @@ public final class TopicPublisher {
         if (reply.replayed()) {
             mutation.replayed();
         } else if (reply.result() instanceof Published(var publications)) {
-            unmatched.add(command.topic(), publications.stream().filter(TopicPublisher::isUnmatched).count());
+            unmatched.add(
+                    command.topic(),
+                    publications.stream().filter(TopicPublisher::isUnmatched).count());
         }
         return switch (reply.result()) {
             case Published(var publications) -> publications;

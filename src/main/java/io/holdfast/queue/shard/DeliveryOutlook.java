@@ -1,6 +1,7 @@
 package io.holdfast.queue.shard;
 
 import static io.holdfast.core.FeatureBound.RECLAMATION;
+
 import io.holdfast.queue.DeliveryRate;
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.QueueQueryResult.Availability;

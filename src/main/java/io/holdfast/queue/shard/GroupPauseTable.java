@@ -1,11 +1,12 @@
 package io.holdfast.queue.shard;
 
-import java.util.Collection;
-import java.util.TreeMap;
-import java.util.List;
-import java.util.TreeSet;
 import io.holdfast.queue.QueueLimits;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
 /** The paused message groups of a shard. A pause does not depend on whether its group has messages. */
 final class GroupPauseTable {
 
@@ -82,7 +83,8 @@ final class GroupPauseTable {
     /** Ends the first pause, which must be due, and returns its group. */
     String passOne(long nowMillis) {
         var first = byEnd.first();
-        put(new GroupPause(first.group(), first.sending().at(nowMillis), first.receiving().at(nowMillis)));
+        put(new GroupPause(
+                first.group(), first.sending().at(nowMillis), first.receiving().at(nowMillis)));
         return first.group();
     }
 }

@@ -1,14 +1,15 @@
 package io.holdfast.queue.shard;
 
-import io.holdfast.queue.QueueQuery;
-import java.util.ArrayList;
-import java.util.List;
-import io.holdfast.queue.QueueLimits;
 import io.holdfast.core.FeatureBound;
-import java.util.Comparator;
+import io.holdfast.queue.QueueLimits;
+import io.holdfast.queue.QueueQuery;
 import io.holdfast.queue.QueueQueryResult.BlockedAge;
-import io.holdfast.queue.QueueQueryResult.GroupViews;
 import io.holdfast.queue.QueueQueryResult.GroupView;
+import io.holdfast.queue.QueueQueryResult.GroupViews;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
 /** Answers the queries about the message groups of a shard. Each scans a bounded number and changes nothing. */
 final class GroupQueries {
 
@@ -47,7 +48,8 @@ final class GroupQueries {
     private GroupViews paused(QueueQuery.Groups query) {
         var names = state.groupPauses.after(query.after());
         var views = names.stream().limit(query.limit()).map(this::view).toList();
-        return new GroupViews(views, views.size() < names.size() ? views.getLast().group() : "");
+        return new GroupViews(
+                views, views.size() < names.size() ? views.getLast().group() : "");
     }
 
     private GroupViews largest(QueueQuery.Groups query) {

@@ -1,6 +1,7 @@
 package io.holdfast.queue.shard;
 
 import static io.holdfast.core.FeatureBound.REVISED_RULES;
+
 import io.holdfast.queue.MessageLease;
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.NewMessage;
@@ -354,8 +355,9 @@ final class MessageLifecycle {
     private void deadLetter(QueueStepContext step, int row, DeadLetterReason deadLetterReason, @Nullable String said) {
         long kept = state.follows(REVISED_RULES) ? 0 : state.settings.deadMillis();
         // The consumer may still finish the work, and acknowledge it.
-        boolean keepsReceipt =
-                state.follows(REVISED_RULES) && slab.is(row, MessageFlags.LAPSED) && deadLetterReason != DeadLetterReason.BURIED;
+        boolean keepsReceipt = state.follows(REVISED_RULES)
+                && slab.is(row, MessageFlags.LAPSED)
+                && deadLetterReason != DeadLetterReason.BURIED;
         var group = state.groups.of(row);
         slab.state(row, MessageState.DEAD);
         slab.mark(row, MessageFlags.LAPSED, keepsReceipt);

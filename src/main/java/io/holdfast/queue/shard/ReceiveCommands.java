@@ -1,6 +1,7 @@
 package io.holdfast.queue.shard;
 
 import static io.holdfast.core.FeatureBound.REVISED_RULES;
+
 import io.holdfast.queue.MessageLease;
 import io.holdfast.queue.QueueCommand.Receive;
 import io.holdfast.queue.QueueLimits;

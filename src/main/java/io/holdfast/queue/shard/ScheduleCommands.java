@@ -88,7 +88,8 @@ final class ScheduleCommands {
         boolean paused =
                 command.activity() == Activity.UNCHANGED ? old.paused() : command.activity() == Activity.PAUSED;
         boolean isSame = row.definition().equals(command.definition());
-        if (paused != old.paused() || !row.definition().timing().equals(command.definition().timing())) {
+        if (paused != old.paused()
+                || !row.definition().timing().equals(command.definition().timing())) {
             var history = blocked == null ? old.history() : old.history().withSkips(blocked, 1, old.due());
             return restarted(command, isSame ? old.principal() : caller, paused, history);
         }
@@ -136,7 +137,9 @@ final class ScheduleCommands {
 
     private void fire(Firing firing, long number) {
         var row = table.find(firing.id());
-        if (row != null && row.status().version() == firing.version() && row.status().due() == firing.expected()) {
+        if (row != null
+                && row.status().version() == firing.version()
+                && row.status().due() == firing.expected()) {
             table.put(shardOf(row), advance(row, firing.plan(), firing.message(), number));
         }
     }

@@ -25,7 +25,8 @@ final class ScheduleTable {
 
     private final TreeMap<ScheduleId, ScheduleRow> byId = new TreeMap<>();
     private final TreeSet<ScheduleRow> byTime = new TreeSet<>(
-            Comparator.comparingLong((ScheduleRow row) -> row.status().wakesAt()).thenComparing(ScheduleRow::id));
+            Comparator.comparingLong((ScheduleRow row) -> row.status().wakesAt())
+                    .thenComparing(ScheduleRow::id));
     final CreatorCounts principals = new CreatorCounts();
 
     @Nullable

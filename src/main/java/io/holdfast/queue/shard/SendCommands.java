@@ -151,7 +151,10 @@ final class SendCommands {
         }
         state.refusedBytes = 0;
         lifecycle.add(
-                step, number, newMessage, new MessageExtras(state.follows(REVISED_RULES) ? newMessage.ttlMillis() : 0, remembered));
+                step,
+                number,
+                newMessage,
+                new MessageExtras(state.follows(REVISED_RULES) ? newMessage.ttlMillis() : 0, remembered));
     }
 
     private long window() {

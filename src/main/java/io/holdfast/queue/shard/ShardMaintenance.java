@@ -1,19 +1,20 @@
 package io.holdfast.queue.shard;
 
-import io.holdfast.queue.QueueResult.Reason;
-import io.holdfast.queue.QueueResult.Refused;
-import java.util.ArrayList;
-import java.util.Collections;
-import io.holdfast.queue.MessageState;
-import io.holdfast.queue.QueueResult.RedriveOutcome;
-import io.holdfast.queue.shard.GroupPauseTable.GroupPause;
 import static io.holdfast.core.FeatureBound.REVISED_RULES;
+
+import io.holdfast.queue.MessageState;
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueCommand.Pause.Directions;
 import io.holdfast.queue.QueueEvent;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueQueryResult;
 import io.holdfast.queue.QueueResult;
+import io.holdfast.queue.QueueResult.Reason;
+import io.holdfast.queue.QueueResult.RedriveOutcome;
+import io.holdfast.queue.QueueResult.Refused;
+import io.holdfast.queue.shard.GroupPauseTable.GroupPause;
+import java.util.ArrayList;
+import java.util.Collections;
 
 /** A shard's timed and multi-step work: pauses, redrives, purges, dead-lettering of groups, and deadlines. */
 final class ShardMaintenance {
@@ -107,7 +108,8 @@ final class ShardMaintenance {
         }
         pauses.put(pause);
         state.refresh(state.groups.find(group));
-        return new QueueResult.Paused(pause.sending().active(), pause.receiving().active());
+        return new QueueResult.Paused(
+                pause.sending().active(), pause.receiving().active());
     }
 
     private void pause(QueueStepContext step, ShardPause sending, ShardPause receiving) {

@@ -2,6 +2,7 @@ package io.holdfast.queue.shard;
 
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueCommand.Pause.Directions;
+
 /** Whether one direction of a shard or a message group, sending or receiving, is paused, and until when. */
 record ShardPause(boolean active, long ends) {
 

@@ -1,21 +1,22 @@
 package io.holdfast.queue.shard;
 
-import org.jspecify.annotations.Nullable;
-import io.holdfast.queue.QueueQueryResult;
-import java.util.TreeMap;
-import io.holdfast.queue.QueueQueryResult.HolderCounts;
-import io.holdfast.queue.QueueQueryResult.HolderCount;
 import static io.holdfast.core.FeatureBound.ISOLATION;
+
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueQuery;
+import io.holdfast.queue.QueueQueryResult;
 import io.holdfast.queue.QueueQueryResult.Counts;
+import io.holdfast.queue.QueueQueryResult.HolderCount;
+import io.holdfast.queue.QueueQueryResult.HolderCounts;
 import io.holdfast.queue.QueueQueryResult.MessageView;
 import io.holdfast.queue.QueueQueryResult.Messages;
 import io.holdfast.queue.QueueQueryResult.ShardView;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Answers the queries about a shard. Each scans a bounded number of rows and changes nothing. */
 final class ShardQueries {
@@ -60,7 +61,8 @@ final class ShardQueries {
 
     private static ShardView nothing() {
         var counts = new ShardCounters().counts();
-        return new ShardView(false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, false, 0, null, counts, null, null, false, 0);
+        return new ShardView(
+                false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, false, 0, null, counts, null, null, false, 0);
     }
 
     private ShardView shard() {

@@ -1,7 +1,7 @@
 package io.holdfast.queue.shard;
 
-import org.jspecify.annotations.Nullable;
 import io.holdfast.queue.DeliveryRate;
+import org.jspecify.annotations.Nullable;
 
 /** The state of a queue's {@link DeliveryRate}. */
 final class ShardRate {

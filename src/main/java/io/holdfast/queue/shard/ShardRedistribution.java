@@ -135,7 +135,9 @@ final class ShardRedistribution implements Redistribution {
                                 rates.groups(),
                                 rates.inLine()),
                 row.storedLevel(),
-                row.groupPauses().stream().map(pause -> pause.later(laterMillis)).toList(),
+                row.groupPauses().stream()
+                        .map(pause -> pause.later(laterMillis))
+                        .toList(),
                 row.refusedBytes());
     }
 

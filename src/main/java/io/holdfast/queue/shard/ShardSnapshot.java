@@ -1,20 +1,21 @@
 package io.holdfast.queue.shard;
 
-import io.holdfast.queue.shard.GroupPauseTable.GroupPause;
 import static io.holdfast.core.FeatureBound.RECLAMATION;
 import static io.holdfast.core.FeatureBound.REVISED_RULES;
-import io.holdfast.core.StoredLevel;
+
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.KeyValueStore;
 import io.holdfast.core.Payload;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.Since;
+import io.holdfast.core.StoredLevel;
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueQueryResult.Counts;
 import io.holdfast.queue.QueueQueryResult.EndedRedrive;
 import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.Shard;
+import io.holdfast.queue.shard.GroupPauseTable.GroupPause;
 import io.holdfast.queue.shard.GroupRateTable.GroupRate;
 import io.holdfast.queue.shard.ShardState.Burial;
 import java.util.ArrayList;

@@ -285,9 +285,7 @@ final class ShardState {
         }
         int free = Math.max(1, settings.groupConcurrency()) - group.inFlight;
         boolean isHeld = group.beingBuried || groupPauses.receiving(group.name).active();
-        int places = free > 0 && !isHeld && firstOf(group) != MessageSlab.NONE
-                ? Math.min(free, group.ready())
-                : 0;
+        int places = free > 0 && !isHeld && firstOf(group) != MessageSlab.NONE ? Math.min(free, group.ready()) : 0;
         fresh += Math.max(0, groups.offer(group, places, places > 0 && !groupRates.holdsBack(group.name)));
         if (group.members == 0) {
             groups.remove(group);

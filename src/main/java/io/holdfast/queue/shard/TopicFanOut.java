@@ -1,7 +1,7 @@
 package io.holdfast.queue.shard;
 
-import io.holdfast.queue.NewMessage;
 import io.holdfast.core.FeatureBound;
+import io.holdfast.queue.NewMessage;
 import io.holdfast.queue.PublishCommand;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueName;
@@ -80,8 +80,9 @@ final class TopicFanOut {
     /** Returns a rejection if the required copies exceed the limits, and excludes optional ones that do. */
     private @Nullable TooManyCopies limitCopies(List<PublishCommand.Entry> entries, List<List<Subscriber>> targets) {
         // Oldest first, so that a new subscriber never displaces an existing one.
-        var optionalBytes = new TreeMap<Subscriber, Long>(
-                Comparator.comparingLong((Subscriber each) -> each.shard().birth).thenComparing(Subscriber::queue));
+        var optionalBytes =
+                new TreeMap<Subscriber, Long>(Comparator.comparingLong((Subscriber each) -> each.shard().birth)
+                        .thenComparing(Subscriber::queue));
         int copies = 0;
         long bytes = 0;
         for (int i = 0; i < entries.size(); i++) {

@@ -1,25 +1,25 @@
 package io.holdfast.queue.web;
 
-import io.holdfast.web.Page;
-import java.util.Objects;
-import io.holdfast.web.Api;
-import io.holdfast.core.AccessRole;
-import org.springframework.web.bind.annotation.GetMapping;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.holdfast.queue.service.ShardRouter;
-import io.holdfast.web.ListQuery;
-import java.util.List;
-import org.springframework.web.bind.annotation.RestController;
-import org.springdoc.core.annotations.ParameterObject;
-import io.swagger.v3.oas.annotations.media.Schema;
-import org.springframework.web.bind.annotation.PathVariable;
-import org.jspecify.annotations.Nullable;
-import io.holdfast.web.Caller;
+import io.holdfast.core.AccessRole;
 import io.holdfast.queue.service.ConsumerSurvey;
-import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.http.MediaType;
+import io.holdfast.queue.service.ShardRouter;
+import io.holdfast.web.Api;
+import io.holdfast.web.Caller;
+import io.holdfast.web.ListQuery;
+import io.holdfast.web.Page;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springdoc.core.annotations.ParameterObject;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
 
 /** Lists the consumers of a queue. */
 @RestController
@@ -34,7 +34,8 @@ class ConsumerController {
             @Schema(description = "The name given in receives; empty for all consumers without a name")
             String consumer,
 
-            @Schema(description = "Receives that are waiting") int waiting,
+            @Schema(description = "Receives that are waiting")
+            int waiting,
 
             @Schema(description = "Its share of the 5,000 oldest deliveries of each shard")
             long inFlight,
@@ -42,7 +43,8 @@ class ConsumerController {
             @Schema(description = "Time since the last receive; absent if no node remembers one") @Nullable
             Long idleMillis,
 
-            @Schema(description = "The nodes that got its receives") List<String> nodes,
+            @Schema(description = "The nodes that got its receives")
+            List<String> nodes,
 
             @Schema(description = "Empty unless the caller is an operator of the queue")
             List<String> addresses) {}
@@ -81,7 +83,9 @@ class ConsumerController {
         var from = Objects.requireNonNullElse(Page.rowBefore(query.cursor()), "");
         int rows = query.rows();
         var found = shardRouter.existing(queue);
-        boolean isOperator = Caller.current().access().allows(AccessRole.OPERATOR, "queue", found.queue().value());
+        boolean isOperator = Caller.current()
+                .access()
+                .allows(AccessRole.OPERATOR, "queue", found.queue().value());
         var report = survey.consumers(found);
         var views = report.consumers().stream()
                 .filter(one -> one.name().startsWith(prefix) && one.name().compareTo(from) >= 0)

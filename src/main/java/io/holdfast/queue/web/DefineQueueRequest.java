@@ -85,7 +85,9 @@ record DefineQueueRequest(
         @Nullable
         String topic,
 
-        @Schema(description = "0 to 128 patterns for the subject, in which * is one word and # any number; by default #")
+        @Schema(
+                description =
+                        "0 to 128 patterns for the subject, in which * is one word and # any number; by default #")
         @Nullable
         List<String> match,
 

@@ -2,34 +2,35 @@ package io.holdfast.queue.web;
 
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.FeatureMissingException;
-import java.util.stream.Stream;
-import io.holdfast.queue.QueueQuery.Groups.Selection;
-import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.http.MediaType;
-import org.jspecify.annotations.Nullable;
-import java.util.List;
-import java.util.Comparator;
-import java.util.ArrayList;
-import io.swagger.v3.oas.annotations.tags.Tag;
-import io.swagger.v3.oas.annotations.Parameter;
-import io.swagger.v3.oas.annotations.Operation;
-import io.holdfast.web.RequestInput;
-import io.holdfast.web.ProblemException;
-import io.holdfast.web.Page;
-import io.holdfast.web.Api;
-import io.holdfast.queue.web.QueueStatsResponses.GroupView;
-import io.holdfast.queue.web.QueueStatsResponses.GroupPageView;
-import io.holdfast.queue.service.ShardRouter;
-import io.holdfast.queue.catalog.QueueDefinition;
-import io.holdfast.queue.Shard;
-import io.holdfast.queue.QueueQueryResult.GroupViews;
-import io.holdfast.queue.QueueQueryResult;
-import io.holdfast.queue.QueueQuery.Groups;
 import io.holdfast.queue.QueueLimits;
+import io.holdfast.queue.QueueQuery.Groups;
+import io.holdfast.queue.QueueQuery.Groups.Selection;
+import io.holdfast.queue.QueueQueryResult;
+import io.holdfast.queue.QueueQueryResult.GroupViews;
+import io.holdfast.queue.Shard;
+import io.holdfast.queue.catalog.QueueDefinition;
+import io.holdfast.queue.service.ShardRouter;
+import io.holdfast.queue.web.QueueStatsResponses.GroupPageView;
+import io.holdfast.queue.web.QueueStatsResponses.GroupView;
+import io.holdfast.web.Api;
+import io.holdfast.web.Page;
+import io.holdfast.web.ProblemException;
+import io.holdfast.web.RequestInput;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
 /** Lists the message groups of a queue. */
 @RestController
 @RequestMapping(path = Api.V1 + "/queues/{queue}", produces = MediaType.APPLICATION_JSON_VALUE)
@@ -102,7 +103,8 @@ class MessageGroupController {
     }
 
     private static List<GroupView> largest(Stream<GroupView> groups, int limit) {
-        return groups.sorted(Comparator.comparingLong(GroupView::ready).reversed().thenComparing(GroupView::group))
+        return groups.sorted(
+                        Comparator.comparingLong(GroupView::ready).reversed().thenComparing(GroupView::group))
                 .limit(limit)
                 .toList();
     }

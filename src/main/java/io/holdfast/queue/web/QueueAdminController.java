@@ -1,8 +1,7 @@
 package io.holdfast.queue.web;
 
-import io.holdfast.queue.service.QueueProblems;
-import io.holdfast.core.FeatureBound;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.QueueCommand.Pause;
 import io.holdfast.queue.QueueCommand.Pause.Directions;
@@ -11,6 +10,7 @@ import io.holdfast.queue.QueueResult;
 import io.holdfast.queue.Shard;
 import io.holdfast.queue.catalog.QueueDefinition;
 import io.holdfast.queue.service.MessageId;
+import io.holdfast.queue.service.QueueProblems;
 import io.holdfast.queue.service.QueuePurge;
 import io.holdfast.queue.service.ShardRouter;
 import io.holdfast.queue.web.QueueStatsResponses.PauseView;
@@ -210,7 +210,8 @@ class QueueAdminController {
             mutation.replayed();
         }
         var warnings = first.sending() ? SubscriptionWarnings.ofSendPause(queue.settings(), group != null) : null;
-        return ResponseEntity.ok(new PauseView(queue.queue().value(), group, first.sending(), first.receiving(), warnings));
+        return ResponseEntity.ok(
+                new PauseView(queue.queue().value(), group, first.sending(), first.receiving(), warnings));
     }
 
     /** During an upgrade, the older command that sets both directions is used if it has the same effect. */

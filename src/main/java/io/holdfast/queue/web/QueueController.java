@@ -54,10 +54,7 @@ class QueueController {
     private final QueueDefinitionKind definitions;
     private final SettingsPatches patches;
 
-    QueueController(
-            ShardRouter shardRouter,
-            QueueDefinitionKind definitions,
-            SettingsPatches patches) {
+    QueueController(ShardRouter shardRouter, QueueDefinitionKind definitions, SettingsPatches patches) {
         this.shardRouter = shardRouter;
         this.definitions = definitions;
         this.patches = patches;

@@ -1,8 +1,8 @@
 package io.holdfast.queue.web;
 
-import io.holdfast.cache.access.BackingStore.Stored;
 import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
 
+import io.holdfast.cache.access.BackingStore.Stored;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.core.AccessRole;

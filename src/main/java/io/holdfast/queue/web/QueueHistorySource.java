@@ -1,12 +1,11 @@
 package io.holdfast.queue.web;
 
-import io.holdfast.queue.service.ShardFigures;
-import io.holdfast.queue.service.QueueLabels;
-import io.holdfast.web.MonitoringProperties;
-
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.queue.catalog.QueueDefinition;
+import io.holdfast.queue.service.QueueLabels;
+import io.holdfast.queue.service.ShardFigures;
 import io.holdfast.queue.service.ShardRouter;
+import io.holdfast.web.MonitoringProperties;
 import io.holdfast.web.history.HistorySeries;
 import io.holdfast.web.history.HistorySeries.Aggregation;
 import io.holdfast.web.history.HistorySource;
@@ -24,11 +23,16 @@ final class QueueHistorySource implements HistorySource {
     private static final String KIND = "queue";
 
     private static final List<HistorySeries<ShardFigures>> SERIES = List.of(
-            new HistorySeries<>("messagesReady", Aggregation.SUM, shard -> shard.view().ready()),
-            new HistorySeries<>("messagesInFlight", Aggregation.SUM, shard -> shard.view().inFlight()),
-            new HistorySeries<>("messagesDelayed", Aggregation.SUM, shard -> shard.view().delayed()),
-            new HistorySeries<>("messagesDead", Aggregation.SUM, shard -> shard.view().dead()),
-            new HistorySeries<>("oldestReadyMillis", Aggregation.MAX, shard -> shard.view().oldestReadyMillis()),
+            new HistorySeries<>(
+                    "messagesReady", Aggregation.SUM, shard -> shard.view().ready()),
+            new HistorySeries<>(
+                    "messagesInFlight", Aggregation.SUM, shard -> shard.view().inFlight()),
+            new HistorySeries<>(
+                    "messagesDelayed", Aggregation.SUM, shard -> shard.view().delayed()),
+            new HistorySeries<>(
+                    "messagesDead", Aggregation.SUM, shard -> shard.view().dead()),
+            new HistorySeries<>(
+                    "oldestReadyMillis", Aggregation.MAX, shard -> shard.view().oldestReadyMillis()),
             new HistorySeries<>("oldestBlockedMillis", Aggregation.MAX, ShardFigures::oldestBlockedMillis),
             new HistorySeries<>(
                     "messagesSentPerSecond",

@@ -1,14 +1,14 @@
 package io.holdfast.queue.web;
 
-import java.util.Set;
-import io.micrometer.core.instrument.MultiGauge.Row;
 import static io.holdfast.queue.catalog.QueueCatalogMachine.QUEUES_MAX;
 import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
 
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.queue.catalog.QueueDefinition;
 import io.holdfast.web.InventorySource;
+import io.micrometer.core.instrument.MultiGauge.Row;
 import java.util.List;
+import java.util.Set;
 import org.springframework.stereotype.Component;
 
 /** Counts the messages of every queue. */

@@ -1,38 +1,38 @@
 package io.holdfast.queue.web;
 
-import io.holdfast.queue.catalog.QueueDefinition;
-import java.util.TreeMap;
-import java.util.function.Predicate;
-import io.holdfast.cluster.CoordinationGroup;
-import io.holdfast.web.Page;
-import java.util.Objects;
-import java.util.function.Function;
-import io.holdfast.web.Api;
-import io.holdfast.queue.QueueName;
-import io.holdfast.web.RequestInput;
-import io.holdfast.web.ProblemException;
-import org.springframework.web.bind.annotation.GetMapping;
-import io.holdfast.queue.TopicName;
-import com.fasterxml.jackson.annotation.JsonInclude;
-import org.springframework.web.bind.annotation.RequestParam;
-import java.util.Locale;
-import io.holdfast.web.ListQuery;
-import java.util.List;
-import io.holdfast.web.ParallelCalls;
-import java.util.Set;
-import org.springframework.web.bind.annotation.RestController;
-import org.springdoc.core.annotations.ParameterObject;
-import io.swagger.v3.oas.annotations.media.Schema;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.http.MediaType;
 import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.queue.QueueName;
+import io.holdfast.queue.TopicName;
+import io.holdfast.queue.catalog.QueueDefinition;
 import io.holdfast.queue.web.QueueResponses.QueueView;
-import io.swagger.v3.oas.annotations.Parameter;
+import io.holdfast.web.Api;
+import io.holdfast.web.ListQuery;
+import io.holdfast.web.Page;
+import io.holdfast.web.ParallelCalls;
+import io.holdfast.web.ProblemException;
+import io.holdfast.web.RequestInput;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.springdoc.core.annotations.ParameterObject;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
 
 /** Lists, searches and sorts queues. */
 @RestController
@@ -94,10 +94,7 @@ class QueueListController {
                     String search,
             @Parameter(description = """
                             name (the default), topic, ready, inFlight, delayed, dead, bytes, oldestReadyMillis, \
-                            oldestBlockedMillis or usedPercent; descending with a leading -""")
-                    @RequestParam(required = false)
-                    @Nullable
-                    String sort) {
+                            oldestBlockedMillis or usedPercent; descending with a leading -""") @RequestParam(required = false) @Nullable String sort) {
         var prefix = query.start();
         var order = QueueOrder.parse(sort);
         var before = order.before(query.cursor());
@@ -105,11 +102,14 @@ class QueueListController {
         var subscribed = topic == null ? null : RequestInput.name(TopicName::new, topic);
         if (search == null && sort == null) {
             var page = read(prefix, subscribed, query.after(QueueName::new), rows);
-            var cursor = Page.cursorAfter(page.size() < rows ? null : page.getLast().queue());
+            var cursor =
+                    Page.cursorAfter(page.size() < rows ? null : page.getLast().queue());
             return new QueuePageView(views(page, stats, Set.of()), cursor, null, null);
         }
         var filter = matcher(search == null ? "" : search);
-        var matches = read(prefix, subscribed, null, Integer.MAX_VALUE).stream().filter(filter).toList();
+        var matches = read(prefix, subscribed, null, Integer.MAX_VALUE).stream()
+                .filter(filter)
+                .toList();
         return sortedPage(matches, order, before, rows, stats);
     }
 
@@ -138,7 +138,11 @@ class QueueListController {
     }
 
     private QueuePageView sortedPage(
-            List<QueueDefinition> queues, QueueOrder order, QueueOrder.@Nullable Position before, int rows, boolean stats) {
+            List<QueueDefinition> queues,
+            QueueOrder order,
+            QueueOrder.@Nullable Position before,
+            int rows,
+            boolean stats) {
         var statistic = order.statistic();
         var values = statistic == null ? QueueRanker.Measurement.NONE : ranker.measure(queues, statistic);
         var sorted = new TreeMap<QueueOrder.Position, QueueDefinition>(order.comparator());
@@ -155,6 +159,8 @@ class QueueListController {
     private List<QueueView> views(List<QueueDefinition> page, boolean stats, Set<String> remoteGroups) {
         Function<QueueDefinition, QueueView> view =
                 queue -> QueueView.of(queue, null, stats ? summaries.of(queue, remoteGroups) : null);
-        return stats && !remoteGroups.isEmpty() ? parallelCalls.all(page, view) : page.stream().map(view).toList();
+        return stats && !remoteGroups.isEmpty()
+                ? parallelCalls.all(page, view)
+                : page.stream().map(view).toList();
     }
 }

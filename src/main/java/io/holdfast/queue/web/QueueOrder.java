@@ -1,17 +1,18 @@
 package io.holdfast.queue.web;
 
-import java.util.Comparator;
-import java.util.stream.Collectors;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import io.holdfast.queue.QueueName;
-import io.holdfast.web.RequestInput;
-import java.util.Collection;
-import io.holdfast.web.ProblemException;
-import java.util.Arrays;
-import io.holdfast.web.Page;
-import java.util.regex.Pattern;
 import io.holdfast.queue.catalog.QueueDefinition;
+import io.holdfast.web.Page;
+import io.holdfast.web.ProblemException;
+import io.holdfast.web.RequestInput;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The order of a list of queues, and its cursors.
  *
@@ -53,7 +54,8 @@ record QueueOrder(String sort, @Nullable QueueStatistic statistic) {
         if (statistic != null) {
             return new Position(value, "", name);
         }
-        return new Position(0, sort.endsWith(TOPIC) ? Objects.toString(queue.settings().topic(), "") : name, name);
+        return new Position(
+                0, sort.endsWith(TOPIC) ? Objects.toString(queue.settings().topic(), "") : name, name);
     }
 
     Comparator<Position> comparator() {

@@ -1,24 +1,25 @@
 package io.holdfast.queue.web;
 
-import io.holdfast.queue.catalog.QueueDefinition;
-import io.holdfast.queue.catalog.QueueCatalogPrimitive;
-import io.holdfast.web.NodeQueries;
-import java.util.function.Predicate;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.DataGroup;
-import java.util.HashSet;
-import io.holdfast.core.FeatureBound;
-import io.holdfast.queue.service.ShardRouter;
-import java.util.TreeSet;
-import org.springframework.stereotype.Component;
-import java.util.HashMap;
-import java.util.List;
-import io.holdfast.queue.service.ShardFigures;
-import java.time.Duration;
-import java.util.Set;
 import io.holdfast.cluster.NodeChannels;
+import io.holdfast.core.FeatureBound;
+import io.holdfast.queue.catalog.QueueCatalogPrimitive;
+import io.holdfast.queue.catalog.QueueDefinition;
+import io.holdfast.queue.service.ShardFigures;
+import io.holdfast.queue.service.ShardRouter;
+import io.holdfast.web.NodeQueries;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.springframework.stereotype.Component;
+
 /** Measures one statistic of many queues, with at most one request for each data group that has no local replica. */
 @Component
 final class QueueRanker {
@@ -73,7 +74,8 @@ final class QueueRanker {
 
     private Optional<Map<Long, Long>> askLeader(DataGroup group, QueueStatistic statistic) {
         return Optional.ofNullable(group.leader())
-                .flatMap(leader -> query.ask(leader.node(), statistic.name() + ' ' + group.name(), TIMEOUT).join())
+                .flatMap(leader -> query.ask(leader.node(), statistic.name() + ' ' + group.name(), TIMEOUT)
+                        .join())
                 .filter(reply -> reply.missingGroups().isEmpty())
                 .map(LocalValues::byBirth);
     }

@@ -1,6 +1,7 @@
 package io.holdfast.queue.web;
 
 import io.holdfast.queue.service.ShardFigures;
+
 /** A statistic by which queues can be sorted. */
 enum QueueStatistic {
     READY("ready"),

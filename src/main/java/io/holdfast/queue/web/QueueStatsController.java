@@ -1,10 +1,10 @@
 package io.holdfast.queue.web;
 
-import io.holdfast.queue.service.ShardFigures;
-import io.holdfast.queue.service.ConsumerSurvey;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.queue.Shard;
 import io.holdfast.queue.catalog.QueueDefinition;
+import io.holdfast.queue.service.ConsumerSurvey;
+import io.holdfast.queue.service.ShardFigures;
 import io.holdfast.queue.service.ShardRouter;
 import io.holdfast.queue.web.QueueStatsResponses.ShardStatus;
 import io.holdfast.queue.web.QueueStatsResponses.StatsView;

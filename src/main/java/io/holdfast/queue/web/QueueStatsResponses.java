@@ -1,14 +1,14 @@
 package io.holdfast.queue.web;
 
-import io.holdfast.queue.service.ShardFigures;
-import io.holdfast.queue.service.ConsumerSurvey;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.holdfast.queue.QueueQueryResult.Counts;
 import io.holdfast.queue.QueueQueryResult.Flow;
 import io.holdfast.queue.QueueQueryResult.RedriveView;
 import io.holdfast.queue.QueueQueryResult.ShardView;
+import io.holdfast.queue.service.ConsumerSurvey;
 import io.holdfast.queue.service.MessageId;
 import io.holdfast.queue.service.QueuePurge;
+import io.holdfast.queue.service.ShardFigures;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.Objects;
@@ -150,6 +150,7 @@ final class QueueStatsResponses {
             @Schema(description = USED_PERCENT) long usedPercent,
             @Schema(description = FULL) boolean full,
             long pausedGroups,
+
             @Schema(description = "Message groups that have messages")
             long groups,
 
@@ -189,7 +190,8 @@ final class QueueStatsResponses {
             @Schema(description = "Shards that could not be reached, and are not in the sums")
             List<Integer> unavailable) {
 
-        static StatsView of(String queue, List<ShardStatus> seen, ConsumerSurvey.WaiterCount waiters, List<Integer> unavailable) {
+        static StatsView of(
+                String queue, List<ShardStatus> seen, ConsumerSurvey.WaiterCount waiters, List<Integer> unavailable) {
             var all = seen.stream().map(ShardStatus::view).toList();
             var flows =
                     all.stream().map(ShardView::flow).filter(Objects::nonNull).toList();

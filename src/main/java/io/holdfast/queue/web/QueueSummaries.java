@@ -1,18 +1,18 @@
 package io.holdfast.queue.web;
 
 import io.holdfast.cluster.ClusterException;
-import io.holdfast.queue.Shard;
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
-import io.holdfast.queue.service.ShardFigures;
-import java.util.ArrayList;
 import io.holdfast.queue.QueueQueryResult.ShardView;
+import io.holdfast.queue.Shard;
 import io.holdfast.queue.catalog.QueueDefinition;
+import io.holdfast.queue.service.ShardFigures;
 import io.holdfast.queue.service.ShardRouter;
 import io.holdfast.queue.web.QueueStatsResponses.CountsView;
 import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Aggregates the statistics of queues for a list. */
@@ -34,8 +34,12 @@ final class QueueSummaries {
             @Schema(description = "Age of the oldest delivery that is not settled")
             long oldestInFlightMillis,
 
-            @Schema(description = QueueStatsResponses.OLDEST_BLOCKED) long oldestBlockedMillis,
-            @Schema(description = QueueStatsResponses.USED_PERCENT) long usedPercent,
+            @Schema(description = QueueStatsResponses.OLDEST_BLOCKED)
+            long oldestBlockedMillis,
+
+            @Schema(description = QueueStatsResponses.USED_PERCENT)
+            long usedPercent,
+
             @Schema(description = QueueStatsResponses.FULL) boolean full,
             long pausedGroups,
             long throttledGroups,
@@ -94,7 +98,8 @@ final class QueueSummaries {
                 QueueStatsResponses.most(shards, ShardFigures::usedPercent),
                 shards.stream().anyMatch(ShardFigures::isFull),
                 QueueStatsResponses.sum(views, ShardView::pausedGroups),
-                QueueStatsResponses.sum(views, view -> view.flow() == null ? 0 : view.flow().throttledGroups()),
+                QueueStatsResponses.sum(
+                        views, view -> view.flow() == null ? 0 : view.flow().throttledGroups()),
                 views.stream().anyMatch(ShardView::sendingPaused),
                 views.stream().anyMatch(ShardView::receivingPaused),
                 CountsView.of(views.stream().map(ShardView::counts).toList()),

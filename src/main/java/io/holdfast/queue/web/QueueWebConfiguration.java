@@ -14,8 +14,8 @@ import io.holdfast.queue.web.MessageResponses.SentView;
 import io.holdfast.queue.web.MessageResponses.SettledView;
 import io.holdfast.queue.web.MessageResponses.StateView;
 import io.holdfast.queue.web.MirrorResponses.MirrorView;
-import io.holdfast.queue.web.QueueResponses.DeletedView;
 import io.holdfast.queue.web.QueueListController.QueuePageView;
+import io.holdfast.queue.web.QueueResponses.DeletedView;
 import io.holdfast.queue.web.QueueResponses.QueueView;
 import io.holdfast.queue.web.QueueStatsResponses.GroupPageView;
 import io.holdfast.queue.web.QueueStatsResponses.PauseView;
@@ -82,8 +82,7 @@ class QueueWebConfiguration {
                 OperationDocs.of("defineQueue", QueueView.class).common(),
                 OperationDocs.of("patchQueue", QueueView.class),
                 OperationDocs.of("sendMessage", SentView.class).common(),
-                OperationDocs.of("receiveMessages", ReceivedPageView.class)
-                        .common(),
+                OperationDocs.of("receiveMessages", ReceivedPageView.class).common(),
                 OperationDocs.of("acknowledgeMessage").common(),
                 OperationDocs.of("sendMessages", BatchView.class),
                 OperationDocs.of("settleMessages", SettledView.class),
@@ -109,8 +108,7 @@ class QueueWebConfiguration {
                 OperationDocs.of("resumeQueue", PauseView.class),
                 OperationDocs.of("redriveQueue", RedriveStartedView.class),
                 OperationDocs.of("getRedrive", RedriveStatusView.class),
-                OperationDocs.of("cancelRedrive", RedriveStatusView.class)
-                        .removes(),
+                OperationDocs.of("cancelRedrive", RedriveStatusView.class).removes(),
                 OperationDocs.of("getMirror", MirrorView.class).needsNoMajority(),
                 OperationDocs.of("restoreMirror", MirrorView.class).unfenced(),
                 OperationDocs.of("discardMirror", MirrorView.class).unfenced().removes());
@@ -126,6 +124,7 @@ class QueueWebConfiguration {
                 OperationDocs.of("pauseSchedule", ScheduleView.class),
                 OperationDocs.of("resumeSchedule", ScheduleView.class),
                 OperationDocs.of("runSchedule", ScheduleController.ScheduleRunView.class),
-                OperationDocs.of("deleteSchedule", ScheduleController.DeletedScheduleView.class).removes());
+                OperationDocs.of("deleteSchedule", ScheduleController.DeletedScheduleView.class)
+                        .removes());
     }
 }

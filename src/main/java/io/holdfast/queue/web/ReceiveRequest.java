@@ -1,7 +1,7 @@
 package io.holdfast.queue.web;
 
-import io.holdfast.queue.QueueCommand;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.service.ReceiveOptions;
 import io.holdfast.web.Durations;
@@ -25,7 +25,10 @@ record ReceiveRequest(
         @Schema(description = "Visibility timeout of the messages; by default the queue's setting") @Nullable
         String visibility,
 
-        @Schema(description = "Name of the consumer, shown in the list of consumers and with its messages", example = "worker-7") @Nullable
+        @Schema(
+                description = "Name of the consumer, shown in the list of consumers and with its messages",
+                example = "worker-7")
+        @Nullable
         String consumer,
 
         @Schema(description = "Only from this shard; by default from any") @Nullable

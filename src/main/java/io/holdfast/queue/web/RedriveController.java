@@ -1,8 +1,5 @@
 package io.holdfast.queue.web;
 
-import io.holdfast.queue.service.MessageRedrive;
-import io.holdfast.queue.service.MessageId;
-import io.holdfast.queue.web.QueueStatsResponses.SkippedView;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.QueueCommand.CancelRedrive;
 import io.holdfast.queue.QueueCommand.Redrive;
@@ -13,10 +10,13 @@ import io.holdfast.queue.QueueResult.Reason;
 import io.holdfast.queue.QueueResult.Refused;
 import io.holdfast.queue.Shard;
 import io.holdfast.queue.catalog.QueueDefinition;
+import io.holdfast.queue.service.MessageId;
+import io.holdfast.queue.service.MessageRedrive;
 import io.holdfast.queue.service.QueueProblems;
 import io.holdfast.queue.service.ShardRouter;
 import io.holdfast.queue.web.QueueStatsResponses.RedriveStartedView;
 import io.holdfast.queue.web.QueueStatsResponses.RedriveStatusView;
+import io.holdfast.queue.web.QueueStatsResponses.SkippedView;
 import io.holdfast.web.Api;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
@@ -81,7 +81,9 @@ class RedriveController {
                 throw ProblemException.badRequest("\"ids\" must have 1 to " + QueueLimits.BATCH_MAX
                         + " message ids, not " + ids.size() + "; omit it to redrive all dead letters");
             }
-            var parsed = RequestInput.elements("ids", ids).stream().map(MessageId::parse).toList();
+            var parsed = RequestInput.elements("ids", ids).stream()
+                    .map(MessageId::parse)
+                    .toList();
             if (parsed.stream().distinct().count() < parsed.size()) {
                 throw ProblemException.badRequest("\"ids\" names a message twice; list each one once");
             }
@@ -139,7 +141,8 @@ class RedriveController {
             return mutation.refuse(skipped.getFirst().problem());
         }
         var views = skipped.stream()
-                .map(each -> new SkippedView(each.id().toString(), each.problem().type().code()))
+                .map(each -> new SkippedView(
+                        each.id().toString(), each.problem().type().code()))
                 .toList();
         return ResponseEntity.ok(
                 new RedriveStartedView(queue.queue().value(), task, "COMPLETED", ids.size() - views.size(), views));

@@ -39,7 +39,8 @@ class ScheduleController {
 
     @Schema(name = "SchedulePage")
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record SchedulePageView(List<ScheduleView> schedules, @Nullable String cursor) {}
+    record SchedulePageView(
+            List<ScheduleView> schedules, @Nullable String cursor) {}
 
     @Schema(name = "DeletedSchedule")
     record DeletedScheduleView(String queue, String schedule, String state) {}

@@ -121,14 +121,15 @@ final class ScheduleDefinitions implements ScheduleSection {
 
         @Override
         public List<Stored<ScheduleRequest>> list(String prefix, @Nullable String after, int limit) {
-            return (after == null ? rows : rows.tailMap(after, false)).values().stream()
-                    .filter(row -> row.id().name().startsWith(prefix))
-                    .limit(limit)
-                    .map(row -> new Stored<>(
-                            row.id().name(),
-                            format(row.definition(), row.status().paused() ? Boolean.TRUE : null),
-                            Long.toString(row.status().version())))
-                    .toList();
+            return (after == null ? rows : rows.tailMap(after, false))
+                    .values().stream()
+                            .filter(row -> row.id().name().startsWith(prefix))
+                            .limit(limit)
+                            .map(row -> new Stored<>(
+                                    row.id().name(),
+                                    format(row.definition(), row.status().paused() ? Boolean.TRUE : null),
+                                    Long.toString(row.status().version())))
+                            .toList();
         }
 
         @Override

@@ -72,8 +72,8 @@ record ScheduleRequest(
     private ScheduleDefinition.Timing timing() {
         var zoneName = Objects.requireNonNullElse(zone, UTC);
         if (!ZONES.contains(zoneName)) {
-            throw ProblemException.badRequest("\"zone\" must be an IANA time zone such as Europe/Berlin, not "
-                    + RequestInput.quoted(zoneName));
+            throw ProblemException.badRequest(
+                    "\"zone\" must be an IANA time zone such as Europe/Berlin, not " + RequestInput.quoted(zoneName));
         }
         var expression = cron;
         if (expression != null && every == null) {

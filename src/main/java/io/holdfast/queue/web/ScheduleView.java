@@ -102,6 +102,7 @@ record ScheduleView(
 
     private static String time(ScheduleRow row, long millis) {
         var zone = ZoneId.of(row.definition().timing().zone());
-        return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(Instant.ofEpochMilli(millis).atZone(zone));
+        return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
+                Instant.ofEpochMilli(millis).atZone(zone));
     }
 }

@@ -37,7 +37,10 @@ import java.lang.annotation.Target;
         description = "Time to live, starting when the message becomes available, such as 1d")
 @Parameter(name = SendOptions.ATTRIBUTE, in = ParameterIn.HEADER, hidden = true)
 @Parameter(name = "group", in = ParameterIn.QUERY, description = "Alternative to " + SendOptions.GROUP)
-@Parameter(name = "deduplicationId", in = ParameterIn.QUERY, description = "Alternative to " + SendOptions.DEDUPLICATION_ID)
+@Parameter(
+        name = "deduplicationId",
+        in = ParameterIn.QUERY,
+        description = "Alternative to " + SendOptions.DEDUPLICATION_ID)
 @Parameter(name = "priority", in = ParameterIn.QUERY, description = "Alternative to " + SendOptions.PRIORITY)
 @Parameter(name = "delay", in = ParameterIn.QUERY, description = "Alternative to " + SendOptions.DELAY)
 @Parameter(name = "deliverAt", in = ParameterIn.QUERY, description = "Alternative to " + SendOptions.DELIVER_AT)

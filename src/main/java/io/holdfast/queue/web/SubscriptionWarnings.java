@@ -38,7 +38,8 @@ final class SubscriptionWarnings {
                     ? "matches > and + literally; use * for one word and # for any number, separated by dots"
                     : NameText.flaw(pattern);
             if (flaw != null) {
-                warnings.add("the pattern " + RequestInput.quoted(pattern) + ' ' + flaw.replace("must not", "should not"));
+                warnings.add(
+                        "the pattern " + RequestInput.quoted(pattern) + ' ' + flaw.replace("must not", "should not"));
             }
         }
         return warnings.isEmpty() ? null : warnings;

@@ -91,7 +91,10 @@ class TopicController {
     @Operation(operationId = "publishMessages", summary = "Publish several messages to a topic", description = """
             Takes the formats of a batch of sends, with a `subject` for each message. Each message reaches all \
             matching queues or none, and has its own status. The copies of a request can have 100 MiB in total.""")
-    @Parameter(name = SendOptions.SUBJECT, in = ParameterIn.HEADER, description = "Replaces the subject of each message")
+    @Parameter(
+            name = SendOptions.SUBJECT,
+            in = ParameterIn.HEADER,
+            description = "Replaces the subject of each message")
     @RequestBody(
             content =
                     @Content(
@@ -110,7 +113,8 @@ class TopicController {
 
     private static Requirement requirement(boolean optional, boolean mandatory) {
         if (optional && mandatory) {
-            throw ProblemException.badRequest("\"optional\" and \"mandatory\" are mutually exclusive; send one of them");
+            throw ProblemException.badRequest(
+                    "\"optional\" and \"mandatory\" are mutually exclusive; send one of them");
         }
         if (mandatory) {
             return Requirement.MATCH;

@@ -118,9 +118,8 @@ final class MemoryShares {
         if (leftBytes <= 0) {
             return "the rest is reserved for sessions and locks";
         }
-        var large = usedBytes < maxBytes / 100 * SHARED_PERCENT
-                ? null
-                : larger(request, usesReserve, consumers, leftBytes);
+        var large =
+                usedBytes < maxBytes / 100 * SHARED_PERCENT ? null : larger(request, usesReserve, consumers, leftBytes);
         return large == null ? null : "the rest is reserved for consumers smaller than the " + large;
     }
 

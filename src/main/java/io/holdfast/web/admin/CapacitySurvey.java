@@ -1,13 +1,14 @@
 package io.holdfast.web.admin;
 
-import java.time.Duration;
-import io.holdfast.web.NodeQueries;
-import java.util.Comparator;
-import io.holdfast.core.FeatureBound;
-import org.springframework.stereotype.Component;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.NodeChannels;
+import io.holdfast.core.FeatureBound;
+import io.holdfast.web.NodeQueries;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import org.springframework.stereotype.Component;
+
 /** Collects the usage of limits from all nodes. */
 @Component
 final class CapacitySurvey {

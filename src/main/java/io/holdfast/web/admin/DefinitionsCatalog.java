@@ -72,8 +72,7 @@ final class DefinitionsCatalog {
 
     private <S> Map<String, Object> export(DefinitionKind<S> kind, String prefix) {
         var section = new LinkedHashMap<String, Object>();
-        stored(kind, prefix)
-                .forEach((name, stored) -> section.put(name, fields.declared(kind, stored.settings())));
+        stored(kind, prefix).forEach((name, stored) -> section.put(name, fields.declared(kind, stored.settings())));
         return section;
     }
 

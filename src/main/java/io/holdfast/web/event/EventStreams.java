@@ -1,6 +1,5 @@
 package io.holdfast.web.event;
 
-import io.micrometer.core.instrument.Gauge;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.core.Limit;
 import io.holdfast.core.LimitConsumer;
@@ -14,6 +13,7 @@ import io.holdfast.web.event.EventReader.EventView;
 import io.holdfast.web.event.EventReader.EventsView;
 import io.holdfast.web.routing.PollTimeout;
 import io.holdfast.web.routing.StreamRelay;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

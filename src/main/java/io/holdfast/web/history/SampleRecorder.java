@@ -1,13 +1,13 @@
 package io.holdfast.web.history;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.core.RemoteQueryResult;
 import io.holdfast.web.LocalViews;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Builds this node's share of one sample, and converts counters to rates. Not thread-safe. */

@@ -1,8 +1,8 @@
 package io.holdfast.web.openapi;
 
-import io.holdfast.web.routing.AnyNodeCollection;
 import io.holdfast.web.SessionResources;
 import io.holdfast.web.event.EventReader;
+import io.holdfast.web.routing.AnyNodeCollection;
 import io.holdfast.web.routing.CoordinationMutation;
 import io.holdfast.web.routing.DataGroupMutation;
 import java.util.List;

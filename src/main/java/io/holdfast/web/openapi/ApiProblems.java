@@ -159,10 +159,11 @@ final class ApiProblems {
         var uses = all.stream()
                 .flatMap(responses -> responses.values().stream())
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
-        all.forEach(responses -> responses.replaceAll((status, response) ->
-                isRefusal(response) && (requireNonNull(uses.get(response)) > 1 || name(status, response).equals(RELEASED))
-                        ? refer(status, response)
-                        : response));
+        all.forEach(responses -> responses.replaceAll((status, response) -> isRefusal(response)
+                        && (requireNonNull(uses.get(response)) > 1
+                                || name(status, response).equals(RELEASED))
+                ? refer(status, response)
+                : response));
     }
 
     private static boolean isRefusal(ApiResponse response) {

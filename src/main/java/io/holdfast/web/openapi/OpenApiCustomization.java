@@ -1,9 +1,9 @@
 package io.holdfast.web.openapi;
 
-import io.holdfast.web.routing.AnyNodeCollection;
 import static java.util.Objects.requireNonNull;
 
 import io.holdfast.web.SessionResources;
+import io.holdfast.web.routing.AnyNodeCollection;
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;

@@ -113,13 +113,7 @@ public final class CoordinationMutation extends Mutation {
     private Request request(
             IdempotencyKey key, long fingerprint, @Nullable ImplicitSession implicitSession, Command command) {
         return new Request(
-                key,
-                fingerprint,
-                implicitSession,
-                bufferedRequest.guard(),
-                command,
-                bufferedRequest.level(),
-                0);
+                key, fingerprint, implicitSession, bufferedRequest.guard(), command, bufferedRequest.level(), 0);
     }
 
     /**

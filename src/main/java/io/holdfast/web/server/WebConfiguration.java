@@ -1,6 +1,5 @@
 package io.holdfast.web.server;
 
-import io.holdfast.web.MonitoringProperties;
 import io.github.resilience4j.bulkhead.BulkheadRegistry;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.holdfast.cluster.CoordinationGroup;
@@ -11,6 +10,7 @@ import io.holdfast.core.Limit;
 import io.holdfast.core.UsageSource;
 import io.holdfast.tls.NodeCertificates;
 import io.holdfast.web.AccessProperties;
+import io.holdfast.web.MonitoringProperties;
 import io.holdfast.web.NamedGauges;
 import io.holdfast.web.ProblemWriter;
 import io.holdfast.web.RandomIds;

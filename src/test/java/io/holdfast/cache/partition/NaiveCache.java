@@ -252,9 +252,7 @@ final class NaiveCache {
         entries.forEach((other, entry) -> sizes.put(other, entry.bytes(other)));
         sizes.putAll(accepted);
         sizes.put(key, weight + key.getBytes(StandardCharsets.UTF_8).length);
-        if (!batchFits
-                && sizes.get(key) > had(key)
-                && sizes.values().stream().reduce(0L, Long::sum) > bytesMax) {
+        if (!batchFits && sizes.get(key) > had(key) && sizes.values().stream().reduce(0L, Long::sum) > bytesMax) {
             return Reason.SIZE_LIMIT;
         }
         accepted.put(key, sizes.get(key));

@@ -71,7 +71,8 @@ class TemporaryQueuesTest {
     @Test
     void temporaryAndPermanentSubscriptionsHaveSeparateLimits() {
         level = FeatureBound.ISOLATION;
-        IntStream.range(0, 1_000).forEach(i -> define("t" + i, settings().topic("t").session(new SessionId(2, i))));
+        IntStream.range(0, 1_000)
+                .forEach(i -> define("t" + i, settings().topic("t").session(new SessionId(2, i))));
         IntStream.range(0, 100).forEach(i -> define("p" + i, settings().topic("t")));
         reload();
 
@@ -79,7 +80,8 @@ class TemporaryQueuesTest {
         assertThat(define("more", settings().topic("t").session(SESSION)))
                 .isEqualTo(new Refused(Reason.TEMPORARY_SUBSCRIPTIONS_MAX));
         catalog.sessionEnded(new Stamp(++sequence, 0), new SessionId(2, 0));
-        assertThat(catalog.topics("", null, 9)).containsExactly(new QueueCatalogMachine.TopicSummary(TOPIC, 1_099, 999));
+        assertThat(catalog.topics("", null, 9))
+                .containsExactly(new QueueCatalogMachine.TopicSummary(TOPIC, 1_099, 999));
     }
 
     @Test

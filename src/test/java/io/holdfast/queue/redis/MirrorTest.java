@@ -330,8 +330,8 @@ class MirrorTest {
         cluster.define(QueueSettings.DEFAULT);
         send(50);
         ObjectNode fields = JsonMapper.shared().valueToTree(QueueSettings.DEFAULT);
-        var lowered = JsonMapper.shared()
-                .treeToValue(fields.put("messagesMax", 10).put("bytesMax", 20), QueueSettings.class);
+        var lowered =
+                JsonMapper.shared().treeToValue(fields.put("messagesMax", 10).put("bytesMax", 20), QueueSettings.class);
         cluster.define(lowered);
         cluster.mirror();
         lose("new");
@@ -551,7 +551,8 @@ class MirrorTest {
                 60_000,
                 QueueSettings.DeduplicationMode.WINDOW);
         var defined = cluster.define(settings);
-        cluster.ask(new QueueCommand.Configure(JOBS, defined.birth(), defined.version(), settings, FeatureBound.CURRENT));
+        cluster.ask(
+                new QueueCommand.Configure(JOBS, defined.birth(), defined.version(), settings, FeatureBound.CURRENT));
         send(1);
         cluster.group(JOBS).pass(Duration.ofMinutes(2));
         cluster.mirror();

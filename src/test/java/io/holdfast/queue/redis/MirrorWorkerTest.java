@@ -1,6 +1,5 @@
 package io.holdfast.queue.redis;
 
-import io.holdfast.core.FeatureBound;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.Mockito.doThrow;
@@ -9,6 +8,7 @@ import static org.mockito.Mockito.when;
 
 import io.holdfast.cluster.DataGroups;
 import io.holdfast.cluster.QueueMirrorControl.Refusal;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.web.InMemoryCoordinationGroup;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -29,7 +29,13 @@ class MirrorWorkerTest {
                 cluster,
                 store,
                 mirror,
-                () -> new QueueRestore(cluster, mock(DataGroups.class), store, mirror.queues(), InstantSource.system(), () -> FeatureBound.CURRENT),
+                () -> new QueueRestore(
+                        cluster,
+                        mock(DataGroups.class),
+                        store,
+                        mirror.queues(),
+                        InstantSource.system(),
+                        () -> FeatureBound.CURRENT),
                 new MirrorProperties(true, "holdfast", Duration.ofMillis(50)));
 
         assertThat(worker.restore()).isEqualTo(Refusal.UNREACHABLE);

@@ -1,14 +1,15 @@
 package io.holdfast.queue.service;
 
-import io.holdfast.web.Http;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.holdfast.web.EdgeTest;
+import io.holdfast.web.Http;
+import io.holdfast.web.InMemoryCoordinationGroup;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import io.holdfast.web.InMemoryCoordinationGroup;
 import org.springframework.beans.factory.annotation.Autowired;
-import java.util.List;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests which queues get labels of their own if the limit is two. */
 @EdgeTest
@@ -20,7 +21,9 @@ class QueueLabelsTest {
     private final Http http;
 
     QueueLabelsTest(
-            @Autowired InMemoryCoordinationGroup coordination, @Autowired ShardRouter router, @LocalServerPort int port) {
+            @Autowired InMemoryCoordinationGroup coordination,
+            @Autowired ShardRouter router,
+            @LocalServerPort int port) {
         coordination.lead();
         this.coordination = coordination;
         this.router = router;
@@ -29,7 +32,8 @@ class QueueLabelsTest {
 
     @Test
     void neitherNewNorTemporaryQueuesDisplaceALabel() {
-        var session = http.post("/api/v1/sessions", "{\"name\":\"pod\",\"ttl\":\"10m\"}").string("session");
+        var session = http.post("/api/v1/sessions", "{\"name\":\"pod\",\"ttl\":\"10m\"}")
+                .string("session");
         create("a", "{\"session\":\"" + session + "\"}");
         List.of("z", "y", "b").forEach(name -> create(name, "{}"));
 

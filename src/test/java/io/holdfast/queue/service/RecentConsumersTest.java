@@ -1,9 +1,10 @@
 package io.holdfast.queue.service;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class RecentConsumersTest {
 
@@ -28,7 +29,8 @@ class RecentConsumersTest {
 
     @Test
     void randomNamesDoNotExhaustMemory() {
-        IntStream.range(0, RecentConsumers.CONSUMERS_MAX + 100).forEach(name -> consumers.record(1, "w" + name, "host"));
+        IntStream.range(0, RecentConsumers.CONSUMERS_MAX + 100)
+                .forEach(name -> consumers.record(1, "w" + name, "host"));
 
         assertThat(consumers.of(1)).hasSize(RecentConsumers.CONSUMERS_MAX);
     }

@@ -54,8 +54,9 @@ class ShardReconcilerTest {
     }
 
     private QueueCatalogResult ask(QueueCatalogCommand command) {
-        return (QueueCatalogResult)
-                consensus.submit(new Request(null, 0, null, null, command, FeatureBound.CURRENT, 0)).result();
+        return (QueueCatalogResult) consensus
+                .submit(new Request(null, 0, null, null, command, FeatureBound.CURRENT, 0))
+                .result();
     }
 
     private void define(int shardCount, int failuresMax) {
@@ -138,7 +139,9 @@ class ShardReconcilerTest {
 
         reconciler.reconcile(all());
 
-        assertThat(marks()).containsExactly(new ShardMark(new Shard(JOBS, 0), 3, 3, true, true, null, false, FeatureBound.CURRENT));
+        assertThat(marks())
+                .containsExactly(
+                        new ShardMark(new Shard(JOBS, 0), 3, 3, true, true, null, false, FeatureBound.CURRENT));
     }
 
     @Test

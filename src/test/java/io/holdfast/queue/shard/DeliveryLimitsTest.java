@@ -1,7 +1,5 @@
 package io.holdfast.queue.shard;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.function.IntConsumer;
 import static io.holdfast.queue.SettingsVariant.settings;
 import static io.holdfast.queue.shard.QueueFixture.JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,11 +19,13 @@ import io.holdfast.queue.WaitReason;
 import io.holdfast.testing.Concurrent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the concurrency of message groups, and rates. */
@@ -125,7 +125,9 @@ class DeliveryLimitsTest {
         queue.configure(settings().rate(DeliveryRate.of(100, 1_000)).build());
 
         assertThat(queue.happened()).hasAtLeastOneElementOfType(QueueEvent.Available.class);
-        assertThat(queue.receive(100)).as("the new burst, less the deliveries just made").hasSize(10 - 3);
+        assertThat(queue.receive(100))
+                .as("the new burst, less the deliveries just made")
+                .hasSize(10 - 3);
     }
 
     @ParameterizedTest

@@ -1,8 +1,8 @@
 package io.holdfast.queue.shard;
 
-import io.holdfast.core.FeatureBound;
 import static io.holdfast.queue.SettingsVariant.settings;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.DeliveryRate;
 import io.holdfast.queue.NewMessage;
 import io.holdfast.queue.PublishCommand;

@@ -1,12 +1,13 @@
 package io.holdfast.queue.shard;
 
-import io.holdfast.queue.QueueSettings;
-import io.holdfast.queue.QueueCommand.Pause.Directions;
-import io.holdfast.testing.SeededRandom;
-import java.util.List;
+import static io.holdfast.queue.SettingsVariant.settings;
+
 import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.NewMessage;
-import static io.holdfast.queue.SettingsVariant.settings;
+import io.holdfast.queue.QueueCommand.Pause.Directions;
+import io.holdfast.queue.QueueSettings;
+import io.holdfast.testing.SeededRandom;
+import java.util.List;
 
 /** Adds the operations on single groups and messages of feature level 7 to a sequence of {@link QueueMove}s. */
 final class GroupMoves {
@@ -18,7 +19,9 @@ final class GroupMoves {
     }
 
     static List<QueueMove> draw(SeededRandom random, int count) {
-        return ExtendedMoves.draw(random, count).stream().map(new GroupMoves(random)::vary).toList();
+        return ExtendedMoves.draw(random, count).stream()
+                .map(new GroupMoves(random)::vary)
+                .toList();
     }
 
     private QueueMove vary(QueueMove move) {
@@ -27,11 +30,15 @@ final class GroupMoves {
                 new QueueMove.ConfigureMove(
                         make.shard(), make.births(), make.newer(), limit(make.settings()), FeatureBound.ISOLATION);
             case QueueMove.SendMove send ->
-                new QueueMove.SendMove(send.shard(), send.drafts().stream().map(this::prioritize).toList());
-            case QueueMove.PurgeMove purge when random.percent(70) ->
+                new QueueMove.SendMove(
+                        send.shard(),
+                        send.drafts().stream().map(this::prioritize).toList());
+            case QueueMove.PurgeMove purge
+            when random.percent(70) ->
                 new QueueMove.PurgeMove(
                         purge.shard(), purge.states(), purge.ageMillis(), purge.back(), random.pick(QueueMove.GROUPS));
-            case QueueMove.CancelMove cancel when random.percent(70) ->
+            case QueueMove.CancelMove cancel
+            when random.percent(70) ->
                 new QueueMove.PauseMove(
                         cancel.shard(),
                         random.percent(30),
@@ -39,8 +46,8 @@ final class GroupMoves {
                         random.below(4) * 800L,
                         random.pick(List.of(Directions.values())),
                         random.pick(QueueMove.GROUPS));
-            case QueueMove.RedriveMove redrive when random.percent(60) ->
-                new QueueMove.RedriveMessagesMove(redrive.shard(), random.below(15));
+            case QueueMove.RedriveMove redrive
+            when random.percent(60) -> new QueueMove.RedriveMessagesMove(redrive.shard(), random.below(15));
             default -> move;
         };
     }
@@ -48,7 +55,10 @@ final class GroupMoves {
     private QueueSettings limit(QueueSettings base) {
         var subscription = base.subscription();
         return settings()
-                .topic(base.topic().value(), subscription.whenFull(), subscription.match().toArray(String[]::new))
+                .topic(
+                        base.topic().value(),
+                        subscription.whenFull(),
+                        subscription.match().toArray(String[]::new))
                 .concurrency(base.groupConcurrency())
                 .rate(base.rate())
                 .groupRate(base.groupRate())

@@ -1,20 +1,20 @@
 package io.holdfast.queue.shard;
 
-import io.holdfast.queue.QueueResult;
-import org.junit.jupiter.api.Test;
-import io.holdfast.core.Stamp;
-import io.holdfast.testing.Rows;
-import io.holdfast.queue.QueueLimits;
-import io.holdfast.queue.QueueCommand.Pause.Directions;
-import io.holdfast.testing.Concurrent;
-import java.util.stream.IntStream;
-import io.holdfast.testing.InMemoryGroups;
-import io.holdfast.queue.shard.QueuePrimitive;
-import io.holdfast.queue.QueueCommand;
-import io.holdfast.core.Redistribution.OldGroup;
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.holdfast.queue.SettingsVariant.settings;
 import static io.holdfast.queue.shard.QueueFixture.JOBS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.core.Redistribution.OldGroup;
+import io.holdfast.core.Stamp;
+import io.holdfast.queue.QueueCommand;
+import io.holdfast.queue.QueueCommand.Pause.Directions;
+import io.holdfast.queue.QueueLimits;
+import io.holdfast.queue.QueueResult;
+import io.holdfast.testing.Concurrent;
+import io.holdfast.testing.InMemoryGroups;
+import io.holdfast.testing.Rows;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 /** Tests the limit of paused groups, and their redistribution. */
 @Concurrent

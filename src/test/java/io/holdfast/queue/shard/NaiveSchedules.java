@@ -136,7 +136,9 @@ final class NaiveSchedules {
         var entry = entries.computeIfAbsent(id, _ -> new Entry());
         boolean toggles = command.activity()
                 == (entry.paused ? ScheduleCommand.Activity.ACTIVE : ScheduleCommand.Activity.PAUSED);
-        if (isNew || toggles || !entry.definition.timing().equals(command.definition().timing())) {
+        if (isNew
+                || toggles
+                || !entry.definition.timing().equals(command.definition().timing())) {
             if (entry.blocked != null) {
                 entry.add(entry.blocked, entry.due);
             }
@@ -194,7 +196,9 @@ final class NaiveSchedules {
         }
         assertThat(entry.instants).as("earlier occurrences").allMatch(instant -> instant < plan.occurrence());
         var shard = shards.get(firing.id().shard());
-        var fate = firing.message() == null ? SendOutcome.QUEUE_FULL : shard.check(number, firing.message()).fate();
+        var fate = firing.message() == null
+                ? SendOutcome.QUEUE_FULL
+                : shard.check(number, firing.message()).fate();
         if (overlaps(firing.id())) {
             entry.add(SkipReason.OVERLAP, plan.occurrence());
         } else if (fate == SendOutcome.SENT) {

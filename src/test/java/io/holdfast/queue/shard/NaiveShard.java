@@ -1,10 +1,9 @@
 package io.holdfast.queue.shard;
 
-import java.util.Objects;
 import static io.holdfast.core.FeatureBound.ISOLATION;
-import io.holdfast.queue.QueueResult.RedriveOutcome;
 import static io.holdfast.core.FeatureBound.RECLAMATION;
 import static io.holdfast.core.FeatureBound.REVISED_RULES;
+
 import io.holdfast.core.Event;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Stamp;
@@ -23,6 +22,7 @@ import io.holdfast.queue.QueueResult;
 import io.holdfast.queue.QueueResult.Acceptance;
 import io.holdfast.queue.QueueResult.Delivered;
 import io.holdfast.queue.QueueResult.Reason;
+import io.holdfast.queue.QueueResult.RedriveOutcome;
 import io.holdfast.queue.QueueResult.Refused;
 import io.holdfast.queue.QueueResult.SendOutcome;
 import io.holdfast.queue.QueueResult.SettleOutcome;
@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -265,7 +266,9 @@ final class NaiveShard {
     }
 
     private void passGroupPauses() {
-        for (var group : pausedGroups().sorted(Comparator.comparingLong(this::groupPauseEnds)).toList()) {
+        for (var group : pausedGroups()
+                .sorted(Comparator.comparingLong(this::groupPauseEnds))
+                .toList()) {
             groupSendPauses.computeIfPresent(group, (_, ends) -> ends > at.millis() ? ends : null);
             groupReceivePauses.computeIfPresent(group, (_, ends) -> ends > at.millis() ? ends : null);
             refresh(group);
@@ -358,7 +361,8 @@ final class NaiveShard {
         message.said = said != null && !said.isEmpty();
         message.reason = message.said ? said : cause;
         message.death = ++deaths;
-        message.deadline = level >= REVISED_RULES || settings.deadMillis() == 0 ? NEVER : at.millis() + settings.deadMillis();
+        message.deadline =
+                level >= REVISED_RULES || settings.deadMillis() == 0 ? NEVER : at.millis() + settings.deadMillis();
         message.expires = NEVER;
         message.consumer = "";
         refresh(message.group);
@@ -481,7 +485,9 @@ final class NaiveShard {
             return new Acceptance(sendingPaused ? SendOutcome.PAUSED : SendOutcome.GROUP_PAUSED, 0);
         }
         long groupLimit = settings.groupMessagesMax();
-        if (group != null && groupLimit > 0 && all(other -> group.equals(other.group)).count() >= groupLimit) {
+        if (group != null
+                && groupLimit > 0
+                && all(other -> group.equals(other.group)).count() >= groupLimit) {
             return new Acceptance(SendOutcome.GROUP_FULL, 0);
         }
         int size = newMessage.payload().bytes().length;

@@ -37,7 +37,8 @@ final class NaiveTopic {
                             .anyMatch(pattern -> matches(pattern, entry.subject())))
                     .toList();
             var message = entry.message();
-            var result = publish(sequence * 1024 + results.size(), message, matching, blocked.get(message.group()), level);
+            var result =
+                    publish(sequence * 1024 + results.size(), message, matching, blocked.get(message.group()), level);
             if (message.group() != null && result.acceptance().fate().isTemporary()) {
                 blocked.put(message.group(), result);
             }

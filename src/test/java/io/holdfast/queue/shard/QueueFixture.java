@@ -1,9 +1,8 @@
 package io.holdfast.queue.shard;
 
-import io.holdfast.queue.shard.QueuePrimitive;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.core.CommandOutcome;
 import io.holdfast.core.Event;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.InMemoryKeyValueStore;
 import io.holdfast.core.KeyValueStore;
 import io.holdfast.core.Payload;

@@ -59,8 +59,7 @@ class QueueModelTest {
             var random = new SeededRandom(seed);
             var paging = seed % 2 == 0 ? BacklogPaging.Size.USUAL : new BacklogPaging.Size(0, 1);
             CommandShrinker.run(
-                    ScheduleMoves.mix(random, GroupMoves.draw(random, MOVES)),
-                    moves -> QueueRun.play(moves, paging));
+                    ScheduleMoves.mix(random, GroupMoves.draw(random, MOVES)), moves -> QueueRun.play(moves, paging));
         });
     }
 

@@ -24,8 +24,7 @@ sealed interface QueueMove {
     List<String> GROUPS = List.of("g", "h", "i");
     List<String> IDS = List.of("x", "y", "z");
 
-    record ConfigureMove(
-            Shard shard, int births, boolean newer, QueueSettings settings, int level)
+    record ConfigureMove(Shard shard, int births, boolean newer, QueueSettings settings, int level)
             implements QueueMove {}
 
     /** See {@link ScheduleMoves#command}. */
@@ -57,9 +56,20 @@ sealed interface QueueMove {
 
     record RescheduleMove(Shard shard, int back, long delayMillis, int priority) implements QueueMove {}
 
-    record PurgeMove(Shard shard, List<MessageState> states, long ageMillis, int back, @Nullable String group) implements QueueMove {}
+    record PurgeMove(
+            Shard shard,
+            List<MessageState> states,
+            long ageMillis,
+            int back,
+            @Nullable String group) implements QueueMove {}
 
-    record PauseMove(Shard shard, boolean sending, boolean receiving, long forMillis, Directions directions, @Nullable String group)
+    record PauseMove(
+            Shard shard,
+            boolean sending,
+            boolean receiving,
+            long forMillis,
+            Directions directions,
+            @Nullable String group)
             implements QueueMove {}
 
     record RedriveMove(
@@ -82,8 +92,8 @@ sealed interface QueueMove {
     static List<QueueMove> draw(SeededRandom seededRandom, int count) {
         var moves = new ArrayList<QueueMove>(count);
         boolean floods = seededRandom.percent(4);
-        SHARDS.forEach(shard -> moves.add(
-                new ConfigureMove(shard, 0, true, settings(seededRandom, floods), level(seededRandom, 50))));
+        SHARDS.forEach(shard ->
+                moves.add(new ConfigureMove(shard, 0, true, settings(seededRandom, floods), level(seededRandom, 50))));
         while (moves.size() < count) {
             moves.add(draw(seededRandom, floods));
         }

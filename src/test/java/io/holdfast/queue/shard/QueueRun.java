@@ -30,7 +30,6 @@ import io.holdfast.queue.ScheduleCommand;
 import io.holdfast.queue.ScheduleQuery;
 import io.holdfast.queue.Settlement;
 import io.holdfast.queue.Shard;
-import io.holdfast.queue.shard.QueuePrimitive;
 import io.holdfast.testing.InMemoryGroups;
 import io.holdfast.testing.Rows;
 import java.util.ArrayList;
@@ -109,8 +108,7 @@ final class QueueRun {
             case QueueMove.ConfigureMove make -> {
                 births += make.births();
                 versions += make.newer() ? 1 : 0;
-                yield new QueueCommand.Configure(
-                        make.shard(), births, versions, make.settings(), make.level());
+                yield new QueueCommand.Configure(make.shard(), births, versions, make.settings(), make.level());
             }
             case QueueMove.DropMove remove -> new QueueCommand.Drop(remove.shard(), births + remove.births());
             case QueueMove.SendMove put -> new QueueCommand.Send(put.shard(), put.drafts());
@@ -131,7 +129,12 @@ final class QueueRun {
                         sweep.group());
             case QueueMove.PauseMove halt ->
                 new QueueCommand.Pause(
-                        halt.shard(), halt.sending(), halt.receiving(), halt.forMillis(), halt.directions(), halt.group());
+                        halt.shard(),
+                        halt.sending(),
+                        halt.receiving(),
+                        halt.forMillis(),
+                        halt.directions(),
+                        halt.group());
             case QueueMove.RedriveMove revive ->
                 new QueueCommand.Redrive(
                         revive.shard(), revive.task(), revive.group(), revive.reason(), revive.perSecond());
@@ -403,7 +406,8 @@ final class QueueRun {
             case IN_FLIGHT -> new Refused(Reason.IN_FLIGHT);
             case DEAD -> new Refused(Reason.DEAD);
             case READY, DELAYED ->
-                message.group != null && command.priority() >= 0
+                message.group != null
+                                && command.priority() >= 0
                                 && (shard.level < FeatureBound.ISOLATION || shard.settings.hasOrderedGroups())
                         ? new Refused(Reason.GROUPED)
                         : shard.reschedule(message, command);
@@ -577,7 +581,8 @@ final class QueueRun {
     private long oldestReady(NaiveShard shard) {
         return shard.all(message -> message.state == MessageState.READY)
                 .filter(message -> message.group == null
-                        || (shard.ring.contains(message.group) && shard.heads(message.group).contains(message)))
+                        || (shard.ring.contains(message.group)
+                                && shard.heads(message.group).contains(message)))
                 .mapToLong(message -> now - message.since)
                 .max()
                 .orElse(0);

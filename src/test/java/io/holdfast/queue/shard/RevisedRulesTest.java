@@ -1,11 +1,11 @@
 package io.holdfast.queue.shard;
 
-import io.holdfast.core.FeatureBound;
 import static io.holdfast.queue.shard.QueueFixture.JOBS;
 import static io.holdfast.queue.shard.QueueFixture.VISIBILITY;
 import static io.holdfast.queue.shard.QueueFixture.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Payload;
 import io.holdfast.queue.NewMessage;
 import io.holdfast.queue.QueueCommand;

@@ -1,26 +1,26 @@
 package io.holdfast.queue.shard;
 
-import io.holdfast.queue.Settlement;
-import java.util.TreeSet;
-import java.io.OutputStream;
-import io.holdfast.queue.QueueSettings;
-import io.holdfast.core.Request;
-import io.holdfast.testing.Concurrent;
-import io.holdfast.queue.QueueQuery;
-import io.holdfast.core.FeatureBound;
-import io.holdfast.queue.QueueCommand;
-import io.holdfast.queue.QueueCommand.Pause.Directions;
-import io.holdfast.core.FeatureMissingException;
-import org.junit.jupiter.params.provider.MethodSource;
-import io.holdfast.queue.shard.QueuePrimitive;
-import java.util.List;
-import io.holdfast.wire.Codec;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static io.holdfast.queue.SettingsVariant.settings;
 import static io.holdfast.queue.shard.QueueFixture.JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.core.FeatureBound;
+import io.holdfast.core.FeatureMissingException;
+import io.holdfast.core.Request;
+import io.holdfast.queue.QueueCommand;
+import io.holdfast.queue.QueueCommand.Pause.Directions;
+import io.holdfast.queue.QueueQuery;
+import io.holdfast.queue.QueueSettings;
+import io.holdfast.queue.Settlement;
+import io.holdfast.testing.Concurrent;
+import io.holdfast.wire.Codec;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.TreeSet;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nothing that a node of feature level 6 cannot read is written while the cluster has that level. */
 @Concurrent
@@ -33,7 +33,8 @@ class ShardFeatureLevelTest {
     static List<QueueCommand> newCommands() {
         return List.of(
                 new QueueCommand.Configure(JOBS, 1, 1, QueueSettings.DEFAULT, FeatureBound.ISOLATION),
-                new QueueCommand.Configure(JOBS, 1, 1, settings().groupMessagesMax(1).build(), PREVIOUS),
+                new QueueCommand.Configure(
+                        JOBS, 1, 1, settings().groupMessagesMax(1).build(), PREVIOUS),
                 new QueueCommand.Send(JOBS, List.of(QueueFixture.newMessage("a", 1, 0))),
                 new QueueCommand.Pause(JOBS, true, true, 0, Directions.BOTH, "a"),
                 new QueueCommand.Purge(JOBS, List.of(), 0, 0, "a"),

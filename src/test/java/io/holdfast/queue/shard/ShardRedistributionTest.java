@@ -1,8 +1,8 @@
 package io.holdfast.queue.shard;
 
-import io.holdfast.core.FeatureBound;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.InMemoryKeyValueStore;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Redistribution.OldGroup;

@@ -61,7 +61,9 @@ class TopicFanOutTest {
     }
 
     private long skipped(String queue) {
-        return ((ShardView) machine.query(new QueueQuery.OfShard(shard(queue)), 0)).counts().skipped();
+        return ((ShardView) machine.query(new QueueQuery.OfShard(shard(queue)), 0))
+                .counts()
+                .skipped();
     }
 
     @Test
@@ -80,7 +82,8 @@ class TopicFanOutTest {
         subscribe("new", 1, WhenFull.SKIP, "#");
         subscribe("required", 1, WhenFull.REJECT, "#");
 
-        assertThat(publish(batch(1, QueueLimits.PAYLOAD_BYTES_MAX, null)).queues()).isEqualTo(100);
+        assertThat(publish(batch(1, QueueLimits.PAYLOAD_BYTES_MAX, null)).queues())
+                .isEqualTo(100);
         assertThat(skipped("new0")).isOne();
     }
 
@@ -110,7 +113,9 @@ class TopicFanOutTest {
 
         assertThat(growing).containsExactly("a0");
         assertThat(machine.growsBy(command)).isFalse();
-        assertThat(machine.growsBy(new QueueCommand.Send(shard("a0"), messages))).isFalse();
-        assertThat(machine.growsBy(new QueueCommand.Send(shard("b0"), messages))).isTrue();
+        assertThat(machine.growsBy(new QueueCommand.Send(shard("a0"), messages)))
+                .isFalse();
+        assertThat(machine.growsBy(new QueueCommand.Send(shard("b0"), messages)))
+                .isTrue();
     }
 }

@@ -116,7 +116,8 @@ class TopicIsolationModelTest {
             base.deduplicationMode = random.pick(List.of(DeduplicationMode.values()));
             var whenFull = random.pick(List.of(WhenFull.values()));
             var pattern = isShared || whenFull == WhenFull.SKIP ? random.pick(List.of("#", "#", "a.*", "b")) : "other";
-            var settings = SettingsVariant.settings().topic("t", whenFull, pattern).of(base.settings());
+            var settings =
+                    SettingsVariant.settings().topic("t", whenFull, pattern).of(base.settings());
             apply(new QueueCommand.Configure(shard, all.size(), 1, settings, level));
         }
 

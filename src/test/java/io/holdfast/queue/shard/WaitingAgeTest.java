@@ -1,24 +1,25 @@
 package io.holdfast.queue.shard;
 
-import org.junit.jupiter.params.provider.EnumSource;
-import io.holdfast.queue.QueueQuery;
-import io.holdfast.testing.Concurrent;
-import io.holdfast.queue.DeliveryRate;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.holdfast.queue.WaitReason;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
-import io.holdfast.queue.QueueCommand.Pause.Directions;
-import java.io.IOException;
-import io.holdfast.queue.Settlement;
-import java.nio.file.Files;
-import io.holdfast.queue.QueueQueryResult.BlockedAge;
-import io.holdfast.queue.MessageLease;
-import io.holdfast.queue.QueueSettings;
-import io.holdfast.queue.QueueCommand;
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.holdfast.queue.SettingsVariant.settings;
 import static io.holdfast.queue.shard.QueueFixture.JOBS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.queue.DeliveryRate;
+import io.holdfast.queue.MessageLease;
+import io.holdfast.queue.QueueCommand;
+import io.holdfast.queue.QueueCommand.Pause.Directions;
+import io.holdfast.queue.QueueQuery;
+import io.holdfast.queue.QueueQueryResult.BlockedAge;
+import io.holdfast.queue.QueueSettings;
+import io.holdfast.queue.Settlement;
+import io.holdfast.queue.WaitReason;
+import io.holdfast.testing.Concurrent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every reason for which a message waits unintentionally raises an age that an alert reads. */
 @Concurrent
@@ -95,7 +96,9 @@ class WaitingAgeTest {
         var rules = Files.readString(Path.of("docker/prometheus/rules.yml"));
         var blocked = (BlockedAge) queue.machine().query(new QueueQuery.OldestBlocked(JOBS, ""), queue.now());
         return Math.max(
-                rules.contains("holdfast_queue_oldest_ready_seconds") ? queue.view().oldestReadyMillis() : 0,
+                rules.contains("holdfast_queue_oldest_ready_seconds")
+                        ? queue.view().oldestReadyMillis()
+                        : 0,
                 rules.contains("holdfast_queue_oldest_blocked_seconds") ? blocked.millis() : 0);
     }
 }

@@ -1,15 +1,16 @@
 package io.holdfast.queue.web;
 
-import io.holdfast.web.Http;
-import io.holdfast.web.EdgeTest;
-import java.util.UUID;
-import tools.jackson.databind.JsonNode;
-import org.junit.jupiter.api.Test;
-import io.holdfast.web.InMemoryCoordinationGroup;
-import org.springframework.beans.factory.annotation.Autowired;
-import java.util.List;
-import org.springframework.boot.test.web.server.LocalServerPort;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.web.EdgeTest;
+import io.holdfast.web.Http;
+import io.holdfast.web.InMemoryCoordinationGroup;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import tools.jackson.databind.JsonNode;
 
 /** Tests the list of consumers on a node that cannot reach the others. */
 @EdgeTest
@@ -36,7 +37,8 @@ class ConsumerControllerTest {
         assertThat(first.text()).contains("\"consumer\":\"\",\"waiting\":0,\"inFlight\":0");
         assertThat(second.text())
                 .contains("\"consumer\":\"w\",\"waiting\":0,\"inFlight\":2", "\"nodes\":[\"n1\"]", "\"cursor\":null");
-        assertThat(http.get(queue + "/consumers?prefix=w").json().path("consumers")).hasSize(1);
+        assertThat(http.get(queue + "/consumers?prefix=w").json().path("consumers"))
+                .hasSize(1);
     }
 
     @Test
@@ -55,7 +57,9 @@ class ConsumerControllerTest {
         http.delete(queue);
         http.put(queue, "{}");
 
-        assertThat(http.post(queue + "/receive?consumer=" + "x".repeat(1_000), "{}").status()).isEqualTo(400);
+        assertThat(http.post(queue + "/receive?consumer=" + "x".repeat(1_000), "{}")
+                        .status())
+                .isEqualTo(400);
         assertThat(http.get(queue + "/consumers").text()).contains("\"consumers\":[]");
     }
 }

@@ -1,20 +1,21 @@
 package io.holdfast.queue.web;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.queue.QueueLimits;
+import io.holdfast.web.EdgeTest;
+import io.holdfast.web.Http;
+import io.holdfast.web.InMemoryCoordinationGroup;
+import java.net.http.HttpRequest;
 import java.util.List;
 import java.util.stream.IntStream;
-import io.holdfast.queue.QueueLimits;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import java.net.http.HttpRequest;
-import io.holdfast.web.Http;
-import io.holdfast.web.EdgeTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.holdfast.web.InMemoryCoordinationGroup;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests the operations on single message groups and messages over HTTP. */
 @EdgeTest
@@ -75,7 +76,10 @@ class GroupManagementTest {
         api.put("q", "{}");
         var request = api.http.request(api.expand("/api/v1/queues/$q/resume"), "Content-Type", type);
 
-        assertThat(api.http.send(request.POST(HttpRequest.BodyPublishers.ofString(body))).status()).isEqualTo(200);
+        assertThat(api.http
+                        .send(request.POST(HttpRequest.BodyPublishers.ofString(body)))
+                        .status())
+                .isEqualTo(200);
     }
 
     @Test
@@ -90,7 +94,8 @@ class GroupManagementTest {
 
     @Test
     void fullGroupRejectsOnlyItsOwnGrowth() {
-        assertThat(api.put("q", "{'shards':3,'groupMessagesMax':2}").string("groupMessagesMax")).isEqualTo("2");
+        assertThat(api.put("q", "{'shards':3,'groupMessagesMax':2}").string("groupMessagesMax"))
+                .isEqualTo("2");
         var dead = deadLetter("a");
         send("a");
 
@@ -100,7 +105,8 @@ class GroupManagementTest {
         assertThat(rejection.string("scope")).isEqualTo("group");
         assertThat(send("b").status()).isEqualTo(201);
         assertThat(redrive(dead).status()).isEqualTo(200);
-        assertThat(api.post("queues/$q/purge", "{'group':'a'}").string("purged")).isEqualTo("2");
+        assertThat(api.post("queues/$q/purge", "{'group':'a'}").string("purged"))
+                .isEqualTo("2");
         assertThat(api.peek("q", "/group")).containsExactly("b");
         assertThat(send("a").status()).isEqualTo(201);
     }
@@ -110,12 +116,15 @@ class GroupManagementTest {
         api.put("q", "{}");
         List.of("z", "z", "z", "a0").forEach(this::send);
         for (int from = 0; from < QueueLimits.SCAN_MAX; from += 100) {
-            var messages = IntStream.range(from, from + 100).mapToObj("{'body':1,'group':'a%d'}"::formatted).toList();
+            var messages = IntStream.range(from, from + 100)
+                    .mapToObj("{'body':1,'group':'a%d'}"::formatted)
+                    .toList();
             api.post("queues/$q/messages/batch", "{'messages':" + messages + "}");
         }
 
         assertThat(groups("sort=-ready&limit=3", "group")).containsExactly("z", "a0", "a1");
-        assertThat(api.post("queues/$q/purge", "{'group':'z'}").string("purged")).isEqualTo("3");
+        assertThat(api.post("queues/$q/purge", "{'group':'z'}").string("purged"))
+                .isEqualTo("3");
     }
 
     @Test
@@ -129,7 +138,8 @@ class GroupManagementTest {
         assertThat(answer.string("redriven")).isEqualTo("3");
         assertThat(answer.json().findValuesAsString("id")).containsExactly(ready, "9-1");
         assertThat(answer.json().findValuesAsString("code")).containsExactly("message-not-dead", "message-unknown");
-        assertThat(api.get("queues/$q/messages?state=dead").findValuesAsString("id")).containsExactly(dead.get(3));
+        assertThat(api.get("queues/$q/messages?state=dead").findValuesAsString("id"))
+                .containsExactly(dead.get(3));
         assertThat(redrive(ready).status()).isEqualTo(409);
         assertThat(redrive("9-1").status()).isEqualTo(404);
     }
@@ -140,7 +150,9 @@ class GroupManagementTest {
         var body = "{'ids':['" + deadLetter("a") + "']}";
         var first = api.post("queues/$q/redrive", body, "Idempotency-Key", api.prefix);
 
-        assertThat(api.post("queues/$q/redrive", body, "Idempotency-Key", api.prefix).text()).isEqualTo(first.text());
+        assertThat(api.post("queues/$q/redrive", body, "Idempotency-Key", api.prefix)
+                        .text())
+                .isEqualTo(first.text());
     }
 
     @Test
@@ -174,7 +186,9 @@ class GroupManagementTest {
     @Test
     void priorityAppliesOnlyWithinAnUnorderedGroup() {
         api.put("q", "{'groupConcurrency':8}");
-        var ids = Stream.of("b", "a", "a&priority=5", "a").map(group -> send(group).string("id")).toList();
+        var ids = Stream.of("b", "a", "a&priority=5", "a")
+                .map(group -> send(group).string("id"))
+                .toList();
         reschedule(ids.get(3), "{'priority':9}");
 
         assertThat(receive("id")).containsExactly(ids.get(0), ids.get(3), ids.get(2), ids.get(1));
@@ -184,7 +198,8 @@ class GroupManagementTest {
     void orderedSubscriberRejectsAPriorityUnlessItSkips() {
         api.put("q", "{'topic':'$t','groupConcurrency':8}");
         api.put("listener", "{'topic':'$t','whenFull':'skip'}");
-        assertThat(api.post("topics/$t/messages?group=a&priority=5", "1").string("queues")).isEqualTo("2");
+        assertThat(api.post("topics/$t/messages?group=a&priority=5", "1").string("queues"))
+                .isEqualTo("2");
         api.put("ordered", "{'topic':'$t'}");
 
         assertThat(api.post("topics/$t/messages?group=a&priority=5", "1").detail())

@@ -1,8 +1,8 @@
 package io.holdfast.queue.web;
 
-import io.holdfast.core.FeatureBound;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.QueueName;
 import io.holdfast.queue.QueueQuery;
 import io.holdfast.queue.Shard;

@@ -1,22 +1,23 @@
 package io.holdfast.queue.web;
 
-import io.holdfast.web.EdgeTest;
-import tools.jackson.databind.JsonNode;
-import org.junit.jupiter.params.provider.EnumSource;
-import io.holdfast.web.Http;
-import java.util.UUID;
-import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.annotation.Autowired;
-import io.holdfast.web.ReplicaDataGroups;
-import java.util.stream.IntStream;
-import io.holdfast.web.InMemoryCoordinationGroup;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.List;
-import org.springframework.boot.test.web.server.LocalServerPort;
-import java.util.ArrayList;
-import java.time.Duration;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.web.EdgeTest;
+import io.holdfast.web.Http;
+import io.holdfast.web.InMemoryCoordinationGroup;
+import io.holdfast.web.ReplicaDataGroups;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import tools.jackson.databind.JsonNode;
 
 /** Tests searching and sorting of queues. */
 @EdgeTest
@@ -79,7 +80,8 @@ class QueueListControllerTest {
 
         assertThat(first.path("queue").asString()).isEqualTo(prefix + "b");
         assertThat(first.path("stats").path(statistic.field()).asLong()).isPositive();
-        assertThat(http.get(path + "/stats").json().path(statistic.field()).asLong()).isPositive();
+        assertThat(http.get(path + "/stats").json().path(statistic.field()).asLong())
+                .isPositive();
     }
 
     @Test
@@ -97,7 +99,8 @@ class QueueListControllerTest {
     void queueIsFullFromARejectionUntilItHasRoom() {
         var path = create("a", "{\"bytesMax\":1048576}", 0);
         var body = '"' + "x".repeat(240_000) + '"';
-        assertThat(IntStream.range(0, 5).map(_ -> http.post(path + "/messages", body).status()))
+        assertThat(IntStream.range(0, 5)
+                        .map(_ -> http.post(path + "/messages", body).status()))
                 .containsExactly(201, 201, 201, 201, 429);
 
         assertThat(page("stats=true").at("/queues/0/stats/usedPercent").asInt()).isEqualTo(100);
@@ -114,7 +117,9 @@ class QueueListControllerTest {
         create("a", "{\"shards\":3}", 1);
         groups.group(1).beHere(false);
         try {
-            assertThat(page("sort=-ready").path("unavailableGroups")).extracting(JsonNode::asString).containsExactly("data-1");
+            assertThat(page("sort=-ready").path("unavailableGroups"))
+                    .extracting(JsonNode::asString)
+                    .containsExactly("data-1");
         } finally {
             groups.group(1).beHere(true);
         }
@@ -127,11 +132,16 @@ class QueueListControllerTest {
         var cursor = "cursor=" + page("sort=dead&limit=1").path("cursor").asString();
 
         Map.of(
-                        "sort=size", "must be one of name, topic, ready",
-                        "sort=--dead", "must be one of",
-                        "search=" + "x".repeat(513), "at most 512 characters",
-                        "sort=-dead&" + cursor, "another order",
-                        cursor, "another order")
+                        "sort=size",
+                        "must be one of name, topic, ready",
+                        "sort=--dead",
+                        "must be one of",
+                        "search=" + "x".repeat(513),
+                        "at most 512 characters",
+                        "sort=-dead&" + cursor,
+                        "another order",
+                        cursor,
+                        "another order")
                 .forEach((query, cause) -> {
                     var response = http.get(QUEUES + "?" + query);
                     assertThat(response.status()).as(query).isEqualTo(400);
@@ -157,7 +167,8 @@ class QueueListControllerTest {
         var cursor = "";
         do {
             var page = page(query + "&limit=1&cursor=" + cursor);
-            page.path("queues").forEach(queue -> names.add(queue.path("queue").asString().substring(prefix.length())));
+            page.path("queues")
+                    .forEach(queue -> names.add(queue.path("queue").asString().substring(prefix.length())));
             assertThat(names).doesNotHaveDuplicates();
             cursor = page.path("cursor").stringValue("");
             passASecond();

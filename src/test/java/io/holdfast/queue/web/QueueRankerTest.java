@@ -1,24 +1,25 @@
 package io.holdfast.queue.web;
 
-import io.holdfast.web.NodeQueries;
-import io.holdfast.web.EdgeTest;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.cluster.NodeMessenger;
 import io.holdfast.core.Payload;
+import io.holdfast.queue.service.ShardRouter;
+import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
+import io.holdfast.web.InMemoryCoordinationGroup;
+import io.holdfast.web.NodeQueries;
+import io.holdfast.web.ReplicaDataGroups;
+import io.holdfast.web.SwitchableFeatureLevel;
+import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import java.util.function.UnaryOperator;
-import io.holdfast.cluster.NodeMessenger;
-import io.holdfast.web.ReplicaDataGroups;
-import io.holdfast.queue.service.ShardRouter;
-import java.util.stream.IntStream;
-import io.holdfast.web.InMemoryCoordinationGroup;
-import io.holdfast.web.SwitchableFeatureLevel;
-import java.util.List;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests the ranker on a node that lacks a replica, and asks the leader instead. */
 @EdgeTest
@@ -63,7 +64,8 @@ class QueueRankerTest {
         var http = new Http(port);
         var name = "ranked-" + UUID.randomUUID();
         http.put("/api/v1/queues/" + name, "{\"shards\":3}");
-        IntStream.range(0, 12).forEach(group -> http.post("/api/v1/queues/" + name + "/messages?group=g" + group, "{}"));
+        IntStream.range(0, 12)
+                .forEach(group -> http.post("/api/v1/queues/" + name + "/messages?group=g" + group, "{}"));
         var queue = router.existing(name);
         var level = new SwitchableFeatureLevel();
         var queries = new NodeQueries(coordination, level, _ -> new LeaderMessenger(groups.group(1)));
@@ -73,7 +75,10 @@ class QueueRankerTest {
             var complete = ranker.measure(List.of(queue), QueueStatistic.READY);
 
             assertThat(complete.of(queue)).isEqualTo(12);
-            assertThat(new QueueSummaries(router).of(queue, complete.remoteGroups()).ready()).isEqualTo(12);
+            assertThat(new QueueSummaries(router)
+                            .of(queue, complete.remoteGroups())
+                            .ready())
+                    .isEqualTo(12);
 
             level.set(false);
             var duringUpgrade = ranker.measure(List.of(queue), QueueStatistic.READY);

@@ -83,7 +83,8 @@ class ScheduleControllerTest {
 
         assertThat(calls.peek("q", "/attributes/scheduled-at")).containsExactly("2027-03-27T15:00:00Z");
         assertThat(calls.peek("q", "/attributes/schedule")).containsExactly("s");
-        assertThat(calls.peek("q", "/id")).containsExactly(calls.get(PATH).at("/lastMessage/id").asString());
+        assertThat(calls.peek("q", "/id"))
+                .containsExactly(calls.get(PATH).at("/lastMessage/id").asString());
     }
 
     @Test
@@ -118,7 +119,9 @@ class ScheduleControllerTest {
         define(HOURLY);
         var run = calls.post(PATH + "/run", "", "Idempotency-Key", calls.prefix);
 
-        assertThat(calls.post(PATH + "/run", "", "Idempotency-Key", calls.prefix).json()).isEqualTo(run.json());
+        assertThat(calls.post(PATH + "/run", "", "Idempotency-Key", calls.prefix)
+                        .json())
+                .isEqualTo(run.json());
         assertThat(calls.post(PATH + "/run", "").code()).isEqualTo("schedule-overlap");
         assertThat(calls.peek("q", "/attributes/scheduled-at")).containsExactly("2027-03-27T12:00:00.000Z");
     }
@@ -152,7 +155,8 @@ class ScheduleControllerTest {
     void messageIsShownAsItWasDefined(String message) {
         define("{'every':'1h','message':" + message + "}");
 
-        assertThat(calls.get(PATH).path("message")).isEqualTo(JsonMapper.shared().readTree(calls.expand(message)));
+        assertThat(calls.get(PATH).path("message"))
+                .isEqualTo(JsonMapper.shared().readTree(calls.expand(message)));
     }
 
     @ParameterizedTest
@@ -189,7 +193,9 @@ class ScheduleControllerTest {
         assertThat(calls.put("temporary/schedules/s", HOURLY).code()).isEqualTo("schedule-unsupported");
         assertThat(calls.put("sharded/schedules/s", HOURLY).code()).isEqualTo("schedule-unsupported");
         assertThat(calls.put("missing/schedules/s", HOURLY).code()).isEqualTo("queue-unknown");
-        assertThat(define("{'every':'1h','message':{'text':'" + "x".repeat(33_000) + "'}}").status()).isEqualTo(413);
+        assertThat(define("{'every':'1h','message':{'text':'" + "x".repeat(33_000) + "'}}")
+                        .status())
+                .isEqualTo(413);
         calls.delete("sessions/" + session);
     }
 
@@ -211,7 +217,8 @@ class ScheduleControllerTest {
         var resuming = "{'schedules':{'$q':{'s':{'every':'60m','paused':false,'message':{'body':1}}}}}";
 
         assertThat(exported.path("schedules").toString()).isEqualTo(calls.expand("{'$q':{'s':" + HOURLY + "}}"));
-        assertThat(calls.post("definitions/plan", exported.toString()).string("unchanged")).isEqualTo("2");
+        assertThat(calls.post("definitions/plan", exported.toString()).string("unchanged"))
+                .isEqualTo("2");
         var change = calls.post("definitions/plan", resuming).json().at("/changes/0");
         assertThat(change.findValuesAsString("setting")).containsExactly("paused");
         assertThat(define(change.path("settings").toString()).string("paused")).isEqualTo("false");
@@ -221,11 +228,13 @@ class ScheduleControllerTest {
     void planChecksSchedulesAgainstTheQueuesOfTheSameFile() {
         var section = "'schedules':{'$new':{'s':" + HOURLY + "}}}";
 
-        var plan = calls.post("definitions/plan", "{'queues':{'$new':{}}," + section).json();
+        var plan = calls.post("definitions/plan", "{'queues':{'$new':{}}," + section)
+                .json();
 
         assertThat(QueueCalls.each(plan.path("changes"), "/queue")).containsExactly("", calls.expand("$new"));
         assertThat(calls.post("definitions/plan", "{" + section).detail()).contains("there is no queue");
-        assertThat(calls.post("definitions/plan", "{'queues':{'$new':{'shards':2}}," + section).detail())
+        assertThat(calls.post("definitions/plan", "{'queues':{'$new':{'shards':2}}," + section)
+                        .detail())
                 .contains("several shards");
     }
 }

@@ -145,24 +145,33 @@ class TopicControllerTest {
         publish("?attribute.subject=old", "Holdfast-Subject", "new");
         subjects.forEach(subject -> publish("", "Holdfast-Attribute-Subject", subject));
 
-        assertThat(api.peek("all", "/attributes/subject")).hasSize(5).startsWith("new").containsAll(subjects);
+        assertThat(api.peek("all", "/attributes/subject"))
+                .hasSize(5)
+                .startsWith("new")
+                .containsAll(subjects);
         assertThat(api.peek("some", "/attributes/subject")).isEqualTo(subjects.subList(2, 4));
-        assertThat(api.post("queues/$all/receive?raw=true", "{}").header("Holdfast-Subject")).isEqualTo("new");
+        assertThat(api.post("queues/$all/receive?raw=true", "{}").header("Holdfast-Subject"))
+                .isEqualTo("new");
     }
 
     @Test
     void unmatchedMessageIsCountedOnceAndFailsIfMandatory(@Autowired MeterRegistry meters) {
         api.put("a", "{'topic':'$t','match':['a']}");
 
-        assertThat(publish("?subject=b", "Idempotency-Key", api.prefix).status()).isEqualTo(200);
-        assertThat(publish("?subject=b", "Idempotency-Key", api.prefix).status()).isEqualTo(200);
+        assertThat(publish("?subject=b", "Idempotency-Key", api.prefix).status())
+                .isEqualTo(200);
+        assertThat(publish("?subject=b", "Idempotency-Key", api.prefix).status())
+                .isEqualTo(200);
         assertThat(publish("?subject=b&mandatory=true").code()).isEqualTo("subject-unmatched");
         assertThat(publish("?optional=true&mandatory=true").status()).isEqualTo(400);
         var batch = api.post(
                 "topics/$t/messages/batch?mandatory=true", "{'messages':[{'body':1},{'body':1,'subject':'a'}]}");
 
         assertThat(batch.json().findValuesAsString("status")).containsExactly("422", "201");
-        assertThat(meters.get("holdfast.topic.unmatched").tag("topic", api.expand("$t")).counter().count())
+        assertThat(meters.get("holdfast.topic.unmatched")
+                        .tag("topic", api.expand("$t"))
+                        .counter()
+                        .count())
                 .isEqualTo(3);
     }
 
@@ -173,7 +182,8 @@ class TopicControllerTest {
 
         assertThat(answer.status()).isEqualTo(201);
         assertThat(answer.json().path("warnings")).hasSize(1);
-        assertThat(api.put("b", "{'topic':'$c#','match':['c++.*']}").json().has("warnings")).isFalse();
+        assertThat(api.put("b", "{'topic':'$c#','match':['c++.*']}").json().has("warnings"))
+                .isFalse();
     }
 
     @Test
@@ -226,7 +236,8 @@ class TopicControllerTest {
         var page = api.get("topics?prefix=$&limit=1");
 
         assertThat(page.path("topics")).hasToString(api.expand("[{'topic':'$t','subscriptions':2,'temporary':1}]"));
-        assertThat(api.get("topics?prefix=$&cursor=" + page.path("cursor").asString()).findValuesAsString("topic"))
+        assertThat(api.get("topics?prefix=$&cursor=" + page.path("cursor").asString())
+                        .findValuesAsString("topic"))
                 .containsExactly(api.expand("$u"));
         api.delete("sessions/" + session);
     }

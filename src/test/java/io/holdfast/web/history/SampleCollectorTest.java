@@ -156,7 +156,8 @@ class SampleCollectorTest {
         @Override
         public void record(SampleRecorder recorder) {
             var parts = List.of(new Part<>(shards.get(0), led.contains(0)), new Part<>(shards.get(1), led.contains(1)));
-            queues.forEach(queue -> recorder.resource(queue, SERIES, parts, Map.of("reads", reads), NamedGauges.NAMES_MAX));
+            queues.forEach(
+                    queue -> recorder.resource(queue, SERIES, parts, Map.of("reads", reads), NamedGauges.NAMES_MAX));
         }
 
         @Override

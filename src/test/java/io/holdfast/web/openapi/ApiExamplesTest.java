@@ -1,25 +1,25 @@
 package io.holdfast.web.openapi;
 
-import io.holdfast.web.EdgeTest;
-import tools.jackson.databind.JsonNode;
-import java.util.stream.Stream;
-import io.holdfast.web.QueryParameter;
-import io.holdfast.web.Http;
-import java.util.Objects;
-import org.junit.jupiter.api.Test;
-import org.springframework.web.method.HandlerMethod;
-import java.util.HashSet;
-import org.springframework.beans.factory.annotation.Autowired;
-import tools.jackson.databind.json.JsonMapper;
-import io.holdfast.web.ApiAnswers;
-import java.util.List;
-import org.springframework.boot.test.web.server.LocalServerPort;
-import java.util.ArrayList;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.web.ApiAnswers;
+import io.holdfast.web.EdgeTest;
+import io.holdfast.web.Http;
+import io.holdfast.web.QueryParameter;
 import io.swagger.v3.oas.annotations.Operation;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Compares the examples and parameters of the OpenAPI document with the code. {@code ApiStoryTest} runs the steps. */
 @EdgeTest
@@ -35,7 +35,9 @@ class ApiExamplesTest {
     void everyExampleMatchesItsSchema() {
         var contract = new ApiAnswers(document);
         var violations = new ArrayList<String>();
-        var bodies = document.findParents("schema").stream().filter(body -> body.has("examples")).toList();
+        var bodies = document.findParents("schema").stream()
+                .filter(body -> body.has("examples"))
+                .toList();
         for (var body : bodies) {
             for (var reference : body.path("examples")) {
                 var example = ApiAnswers.resolve(document, reference);
@@ -65,7 +67,10 @@ class ApiExamplesTest {
                     .allMatch(example -> (example.step() == null) != (example.needs() == null))
                     .extracting(OperationText.Sample::name)
                     .doesNotHaveDuplicates();
-            examples.stream().map(OperationText.Sample::step).filter(Objects::nonNull).forEach(steps::add);
+            examples.stream()
+                    .map(OperationText.Sample::step)
+                    .filter(Objects::nonNull)
+                    .forEach(steps::add);
         }
 
         assertThat(steps).isNotEmpty().doesNotHaveDuplicates();
@@ -77,8 +82,9 @@ class ApiExamplesTest {
         var declared = new HashSet<String>();
         for (var operation : document.findParents("operationId")) {
             ApiAnswers.parameters(document, operation)
-                    .forEach(parameter -> declared.add(
-                            operation.path("operationId").asString() + "?" + parameter.path("name").asString()));
+                    .forEach(parameter ->
+                            declared.add(operation.path("operationId").asString() + "?"
+                                    + parameter.path("name").asString()));
         }
 
         var accepted = mappings.stream()
