@@ -70,6 +70,7 @@ def test_queues_are_searched_and_sorted(client: Holdfast, name: str) -> None:
     client.queue(f"z{name}").create()
     client.queue(f"z{name}").send(1)
     assert [each.name for each in client.queues(search=name)] == [name, f"z{name}"]
+    assert [each.name for each in client.queues(search=name, limit=100)] == [name, f"z{name}"]
     eventually(lambda: [each.ready for each in client.queues(search=name, sort="-ready", limit=1)] == [1])
 
 

@@ -12,6 +12,8 @@ import { type Abortable, abortable, now, pause, Sequencer } from "./waiting.js";
 /** Long enough for a leader election, and short enough not to hold up a shutdown when the cluster is gone. */
 export const FAREWELL_MILLIS = 4000;
 const WATCH_MILLIS = 10_000;
+/** The largest page that every list supports. */
+const PAGE_MAX = 50;
 
 /** Ends the session of a client that was garbage-collected, once its grants have been released. */
 const abandonedSessions = new FinalizationRegistry<[Session, Config]>(async ([session, config]) => {
@@ -89,16 +91,19 @@ export class Context {
     for (const warning of warnings) this.config.warn(`${path}: ${warning}`);
   }
 
-  /** Returns the items of all pages, or only of the first if there is a `limit`. */
+  /** Returns the items of all pages, up to the `limit` if there is one. */
   async list<R, T>(path: string, { signal, ...options }: Abortable, parse: (row: R) => T): Promise<T[]> {
     const items: T[] = [];
-    for (let query = members(options); ; ) {
+    let query = members(options);
+    const limit = Number(query.limit ?? Infinity);
+    for (;;) {
+      if ("limit" in query) query.limit = Math.min(PAGE_MAX, limit - items.length);
       const page = await this.transport.json<Record<string, unknown>>({ method: "GET", path, query }, signal);
       items.push(...(page[path.slice(path.lastIndexOf("/") + 1)] as R[]).map(parse));
       for (const gap of ["missingNodes", "unavailable", "unavailableGroups"]) {
         if (String(page[gap] ?? "")) this.config.warn(`the list ${path} is incomplete; ${gap}: ${page[gap]}`);
       }
-      if (!page.cursor || "limit" in query) return items;
+      if (!page.cursor || items.length >= limit) return items;
       query = { ...query, cursor: page.cursor };
     }
   }

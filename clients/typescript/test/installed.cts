@@ -94,6 +94,7 @@ test("a mistaken pattern is reported, found and reset", async () => {
   await assert.rejects(publish(), { code: "subject-unmatched" });
   assert.deepEqual(await client.topics({ prefix: name }), [{ name, subscriptions: 1, temporary: 0 }]);
   assert.equal((await client.queues({ search: name, sort: "-dead", limit: 1 }))[0]?.topic, name);
+  assert.equal((await client.queues({ search: name, limit: 100 })).length, 1);
   await client.queue(name).update({ match: null, rate: { count: 1, per: 1000, burst: null }, groupMessagesMax: 5 });
   assert.equal(await publish(), 1);
   await assert.rejects(client.cache(name).update({ ttl: null }), { code: "cache-unknown" });

@@ -26,6 +26,7 @@ FAREWELL_SECONDS = 4
 """Long enough for a leader election, and short enough not to hold up a shutdown when the cluster is gone."""
 
 WATCH_SECONDS = 10
+_PAGE_MAX = 50  # the largest page that every list supports
 
 _invocation: ContextVar[object] = ContextVar("holdfast_invocation", default=None)
 """Identifies the call of a handler, or of a term's work, from which the client is being used."""
@@ -142,15 +143,18 @@ class Context:
     async def define(self, request: Request) -> Json:
         return log_warnings(request.path, await self.json(request))
 
-    async def rows(self, path: str, **options: object) -> list[Json]:
-        """Returns the items of all pages, or only of the first if there is a `limit`."""
-        query, rows = members(**options), []
+    async def rows(self, path: str, limit: int | None = None, **options: object) -> list[Json]:
+        """Returns the items of all pages, up to `limit`."""
+        query = members(**options)
+        rows: list[Json] = []
         while True:
+            if limit is not None:
+                query = query | {"limit": min(_PAGE_MAX, limit - len(rows))}
             page = await self.json(Request("GET", path, query=query))
             rows += page[path.rpartition("/")[2]]
             for gap in filter(page.get, ("missingNodes", "unavailable", "unavailableGroups")):
                 log.warning("the list %s is incomplete; %s: %s", path, gap, page[gap])
-            if not page.get("cursor") or "limit" in query:
+            if not page.get("cursor") or len(rows) == limit:
                 return rows
             query = query | {"cursor": page["cursor"]}
 

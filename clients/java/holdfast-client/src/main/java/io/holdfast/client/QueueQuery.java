@@ -34,7 +34,7 @@ public final class QueueQuery {
         return new QueueQuery(values.with("sort", key));
     }
 
-    /** Returns only the first queues, up to the size of one page. */
+    /** Returns at most this many queues. */
     public QueueQuery limit(int count) {
         return new QueueQuery(values.with("limit", count));
     }

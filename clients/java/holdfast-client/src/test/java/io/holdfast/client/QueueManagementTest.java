@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class QueueManagementTest extends FakeNodeFixture {
 
     @Test
-    void listFollowsCursorsUnlessItIsLimited() {
+    void listFollowsCursorsUpToItsLimit() {
         var rows = List.of(Map.of("queue", "q", "stats", Map.of("dead", 2, "unavailableGroups", List.of(1))));
         node.on(
                 "/queues",
@@ -20,6 +20,10 @@ class QueueManagementTest extends FakeNodeFixture {
         var queue = new QueueSummary("q", "", 0, 0, 0, 2, 0, false, false);
         assertEquals(List.of(queue, queue), holdfast.queues(QueueQuery.all()));
         assertEquals(List.of(queue), holdfast.queues(QueueQuery.all().limit(1)));
+        var large = QueueQuery.all().limit(100);
+        assertEquals(List.of(queue, queue), holdfast.queues(large));
+        var target = node.calls("/queues").get(3).target();
+        assertEquals("limit=50", target.substring(target.indexOf("limit=")));
     }
 
     @Test
