@@ -58,7 +58,7 @@ final class FastArgumentResolver implements HandlerMethodArgumentResolver {
     public boolean supportsParameter(MethodParameter parameter) {
         var type = parameter.getParameterType();
         if (parameter.hasParameterAnnotation(RequestBody.class)) {
-            return type.isRecord();
+            return type.isRecord() || type == Map.class;
         }
         if (parameter.hasParameterAnnotation(RequestParam.class)) {
             return READ.contains(type);

@@ -127,6 +127,26 @@ class SettingsEditTest {
     }
 
     @Test
+    void retriedPatchMayBeWrittenDifferently() {
+        http.put(queue, "{}");
+        patch(queue, "{\"failuresMax\":2,\"ttl\":null}", "Idempotency-Key", name);
+
+        var retried = patch(queue, "{\"ttl\": null, \"failuresMax\": 2}", "Idempotency-Key", name);
+
+        assertThat(retried.status()).isEqualTo(200);
+    }
+
+    @Test
+    void malformedPatchIsExplainedLikeADeclaration() {
+        for (var path : List.of(queue, "/api/v1/caches/" + name)) {
+            for (var body : List.of("{\"ttl\":", "[]", "{\"ttl\":\"1h\",\"ttl\":\"2h\"}")) {
+                var expected = http.put(path, body).detail();
+                assertThat(patch(path, body).detail()).isEqualTo(expected);
+            }
+        }
+    }
+
+    @Test
     void temporaryQueueKeepsItsSession() {
         var session = http.post("/api/v1/sessions", "{\"ttl\":\"5m\"}").string("session");
         http.put(queue, "{\"session\":\"" + session + "\"}");
