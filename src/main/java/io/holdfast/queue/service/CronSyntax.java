@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.scheduling.support.CronExpression;
 
@@ -24,6 +25,12 @@ public final class CronSyntax {
 
     /** At the edges of a month, Spring's nearest weekday depends on the start of the search. */
     private static final Pattern EDGE_WEEKDAY = Pattern.compile("\\b0*(1|28|29|30|31)W");
+
+    /** Without an end, Spring steps up to a Sunday of 7, and other implementations up to Saturday. */
+    private static final Pattern OPEN_STEP = Pattern.compile("(^|,)[^,-]*/");
+
+    /** Spring replaces names with digits, so it would read JANFEB as 12. */
+    private static final Pattern LONG_NAME = Pattern.compile("[A-Z]{3}[A-KM-Z\\d]|\\d[A-Z]{3}");
 
     /** The number of values of each field, beginning with the seconds. */
     private static final List<Integer> FIELD_SIZES = List.of(60, 60, 24, 31, 12, 7);
@@ -55,7 +62,9 @@ public final class CronSyntax {
 
     private static void check(String cron) {
         if (cron.startsWith("@")) {
-            require(CronExpression.isValidExpression(cron), "use @hourly, @daily, @weekly, @monthly or @yearly");
+            require(
+                    CronExpression.isValidExpression(cron),
+                    "use @hourly, @daily, @weekly, @monthly or @yearly, or specify a period in \"every\"");
             return;
         }
         var fields = fields(cron);
@@ -64,12 +73,17 @@ public final class CronSyntax {
         require(
                 fields.size() == FIELD_SIZES.size(),
                 "it must have five fields (minute, hour, day of month, month, day of week), or six with seconds first");
+        require(
+                fields.stream().noneMatch(LONG_NAME.asPredicate()),
+                "names must have three letters and be separated, as in MON,WED or JAN-MAR");
         var weekday = fields.get(DAY_OF_WEEK);
         if (!WILDCARDS.contains(weekday)) {
             require(
                     WILDCARDS.contains(fields.get(DAY_OF_MONTH)),
                     "restricting both the day of month and the day of week is ambiguous; set one of them to *");
-            require(!weekday.contains("*/"), "a step over the days of the week is ambiguous; list them, as in MON,WED");
+            require(
+                    !OPEN_STEP.matcher(weekday).find(),
+                    "a step over the days of the week is ambiguous; list them, as in MON,WED");
         }
         for (int i = 0; i < fields.size(); i++) {
             require(
@@ -97,10 +111,19 @@ public final class CronSyntax {
         return CronExpression.parse(String.join(" ", fields(cron)));
     }
 
+    /** Whether the hour field is a wildcard or an equivalent, such as {@code 0/1} or {@code 0-23}. */
     static boolean matchesEveryHour(String cron) {
-        return cron.startsWith("@")
-                ? cron.equalsIgnoreCase("@hourly")
-                : WILDCARDS.contains(fields(cron).get(HOUR));
+        if (cron.startsWith("@")) {
+            return cron.equalsIgnoreCase("@hourly");
+        }
+        var field = fields(cron).get(HOUR);
+        if (WILDCARDS.contains(field)) {
+            return true;
+        }
+        var hours = parse("0 " + field + " * * *");
+        return IntStream.range(0, FIELD_SIZES.get(HOUR))
+                .mapToObj(hour -> LocalDate.EPOCH.atTime(hour, 0))
+                .allMatch(time -> time.equals(hours.next(time.minusNanos(1))));
     }
 
     private static List<String> fields(String cron) {

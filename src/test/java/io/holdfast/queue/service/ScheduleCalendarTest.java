@@ -34,6 +34,8 @@ class ScheduleCalendarTest {
             0 0 * * 7         | UTC                 | 2027-01-01T00:00Z      | 2027-01-03T00:00Z
             0 0 * * sun-thu   | UTC                 | 2027-01-01T00:00Z      | 2027-01-03T00:00Z
             0 0 0 ? * MON#2   | UTC                 | 2027-01-01T00:00Z      | 2027-01-11T00:00Z
+            0 0 * * sun-sat/3 | UTC                 | 2027-01-03T00:00Z      | 2027-01-06T00:00Z
+            0 0 * jul friL    | UTC                 | 2027-01-01T00:00Z      | 2027-07-30T00:00Z
             0 0 l * *         | UTC                 | 2027-02-01T00:00Z      | 2027-02-28T00:00Z
             0 0 29 2 *        | UTC                 | 2027-01-01T00:00Z      | 2028-02-29T00:00Z
             30 2 * * *        | Europe/Berlin       | 2027-03-27T12:00Z      | 2027-03-28T03:30+02:00
@@ -41,6 +43,9 @@ class ScheduleCalendarTest {
             30 2,3 * * *      | Europe/Berlin       | 2027-03-28T03:30+02:00 | 2027-03-29T02:30+02:00
             30 2 * * *        | Europe/Berlin       | 2027-10-30T12:00Z      | 2027-10-31T02:30+02:00
             30 2 * * *        | Europe/Berlin       | 2027-10-31T02:10+01:00 | 2027-11-01T02:30+01:00
+            0 30 0/1 * * ?    | Europe/Berlin       | 2027-10-31T02:30+02:00 | 2027-10-31T02:30+01:00
+            30 0-23 * * *     | Europe/Berlin       | 2027-10-31T02:30+02:00 | 2027-10-31T02:30+01:00
+            30 0-22 * * *     | Europe/Berlin       | 2027-10-31T02:30+02:00 | 2027-10-31T03:30+01:00
             30 * * * *        | Europe/Berlin       | 2027-10-31T02:30+02:00 | 2027-10-31T02:30+01:00
             @hourly           | Europe/Berlin       | 2027-10-31T02:00+02:00 | 2027-10-31T02:00+01:00
             @hourly           | Europe/Berlin       | 2027-03-28T01:00+01:00 | 2027-03-28T03:00+02:00
@@ -59,6 +64,12 @@ class ScheduleCalendarTest {
             0 0 13 * FRI          | ambiguous
             0 0 */2 * 1           | ambiguous
             0 0 * * */2           | ambiguous
+            0 0 * * SUN/2         | ambiguous
+            0 0 * * 2-3,1/2       | ambiguous
+            0 0 * * Monday        | three letters
+            0 0 1 JANFEB *        | three letters
+            0 0 1 JAN1 *          | three letters
+            @every 5m             | "every"
             0 0 30 2 *            | never matches
             */90 * * * *          | use "every"
             */0 * * * *           | 1 or higher
