@@ -81,6 +81,10 @@ delete_definition() { # queue or cache, arguments...
       200/queue/) contents="$(($(member ready) + $(member inFlight) + $(member delayed) + $(member dead))) message(s)" ;;
       200/cache/) contents="$(member entries) key(s)" ;;
     esac
+    if [ "$1" = queue ]; then
+      call GET "$path/schedules?limit=1" "" 15
+      if [ "$STATUS" = 200 ] && [ -n "$(member schedules.0.schedule)" ]; then contents="$contents and its schedules"; fi
+    fi
   fi
   confirm "delete the $1 $NAME with $contents"
   call DELETE "$path" "" 30 "If-Match: \"$version\""

@@ -115,10 +115,11 @@ class CommandLineIT {
                 holdfast schedule run cli.cron leap
                 holdfast schedule resume cli.cron leap
                 holdfast schedule describe cli.cron leap
-                holdfast queue receive cli.cron --wait 10s --ack
-                holdfast queue delete cli.cron --yes"""))
+                holdfast queue receive cli.cron --wait 10s --ack"""))
                 .contains(
                         "-02-29T02:30", "create schedule leap of cli.cron", " paused\n", "Last message", "two\nlines");
+        assertThat(run(2, "holdfast queue delete cli.cron")).contains("and its schedules; add --yes");
+        run(0, "holdfast queue delete cli.cron --yes");
     }
 
     @Test

@@ -6,7 +6,7 @@ import java.util.function.Function;
 /** The schedules of a definitions file. Their names are local to a queue, so each queue has its own kind. */
 public interface ScheduleSection {
 
-    /** The queues with this prefix that have schedules, in order. */
+    /** The queues with this prefix that have schedules and that the current caller may write to, in order. */
     Map<String, DefinitionKind<?>> existing(String prefix);
 
     /**

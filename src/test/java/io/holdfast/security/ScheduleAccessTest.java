@@ -45,10 +45,22 @@ class ScheduleAccessTest {
     void readerSeesTheScheduleButNotItsMessage() {
         var reader = admin.with("reader");
 
-        for (var path : List.of(queue + "/schedules/a", queue + "/schedules", "/api/v1/definitions")) {
+        for (var path : List.of(queue + "/schedules/a", queue + "/schedules")) {
             assertThat(reader.get(path).text()).contains("@yearly").doesNotContain("confidential");
         }
         assertThat(reader.post("/api/v1/definitions/plan", file).status()).isEqualTo(403);
+    }
+
+    @Test
+    void exportOfAReaderOmitsSchedulesAndRemainsValid() {
+        var reader = admin.with("reader");
+        var path = "/api/v1/definitions?prefix=" + name;
+
+        var exported = reader.get(path).text();
+
+        assertThat(exported).contains(name).doesNotContain("confidential");
+        assertThat(reader.post("/api/v1/definitions/plan", exported).status()).isEqualTo(200);
+        assertThat(admin.get(path).text()).contains("confidential");
     }
 
     @Test

@@ -40,10 +40,13 @@ final class ScheduleConverter {
         return request.parse(message -> schedules.template(message.parse(mapper, clock)));
     }
 
+    static boolean showsMessages(String queue) {
+        return Caller.current().access().allows(AccessRole.WRITER, "queue", queue);
+    }
+
     /** Omits the message unless the caller may read the messages of the queue. */
     ScheduleRequest format(String queue, ScheduleDefinition definition, @Nullable Boolean paused) {
         var timing = definition.timing();
-        boolean showsMessage = Caller.current().access().allows(AccessRole.WRITER, "queue", queue);
         return new ScheduleRequest(
                 timing.cron(),
                 duration(timing.everyMillis()),
@@ -51,7 +54,7 @@ final class ScheduleConverter {
                 RequestInput.word(definition.overlap()),
                 duration(definition.catchUpMillis()),
                 paused,
-                showsMessage ? format(definition.message()) : null);
+                showsMessages(queue) ? format(definition.message()) : null);
     }
 
     private MessageRequest format(NewMessage message) {

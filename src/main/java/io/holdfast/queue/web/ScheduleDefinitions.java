@@ -52,7 +52,10 @@ final class ScheduleDefinitions implements ScheduleSection {
 
     @Override
     public Map<String, DefinitionKind<?>> existing(String prefix) {
-        return new TreeMap<>(read(prefix, new HashMap<>()));
+        var kinds = new TreeMap<String, DefinitionKind<?>>(read(prefix, new HashMap<>()));
+        // A schedule without its message would make the whole file invalid.
+        kinds.keySet().removeIf(queue -> !ScheduleConverter.showsMessages(queue));
+        return kinds;
     }
 
     private Map<String, OfQueue> read(String prefix, Map<DataGroup, CreatorCounts> principals) {

@@ -113,7 +113,12 @@ final class DefinitionsCatalog {
             if (section == null || !seen.add(queue)) {
                 throw invalid(queues, queue, "its schedules must be a single object in braces");
             }
-            changes(kinds.apply(queue), section, Caller.ANYBODY).forEach(change -> changes.add(change.inQueue(queue)));
+            var kind = kinds.apply(queue);
+            try {
+                changes(kind, section, Caller.ANYBODY).forEach(change -> changes.add(change.inQueue(queue)));
+            } catch (ProblemException e) {
+                throw invalid(queues, queue, e.problem().detail());
+            }
         });
         return changes;
     }

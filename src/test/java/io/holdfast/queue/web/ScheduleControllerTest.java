@@ -235,6 +235,6 @@ class ScheduleControllerTest {
         assertThat(calls.post("definitions/plan", "{" + section).detail()).contains("there is no queue");
         assertThat(calls.post("definitions/plan", "{'queues':{'$new':{'shards':2}}," + section)
                         .detail())
-                .contains("several shards");
+                .contains(calls.expand("$new"), "several shards");
     }
 }
