@@ -26,7 +26,7 @@ public @interface QueueSchedule {
     /** The name of the schedule within its queue. Its messages have it in the header {@code schedule}. */
     String name();
 
-    /** A cron expression with five fields or Spring's six. With {@code -}, this declaration is skipped. */
+    /** A cron expression with five fields or Spring's six. With {@code -}, the schedule is not created or changed. */
     String cron() default "";
 
     /** An interval of whole seconds, such as {@code 30s}, instead of {@link #cron}. */

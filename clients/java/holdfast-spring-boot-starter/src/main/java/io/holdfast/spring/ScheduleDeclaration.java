@@ -10,6 +10,8 @@ import java.lang.reflect.Method;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -19,11 +21,13 @@ import org.springframework.util.Assert;
 /** A {@link QueueSchedule} whose placeholders are resolved. */
 record ScheduleDeclaration(String name, ScheduleSettings settings, String body) {
 
-    /** Returns the enabled schedules of a method. */
+    private static final Logger LOG = LoggerFactory.getLogger(ScheduleDeclaration.class);
+    private static final ScheduleSettings DISABLED = ScheduleSettings.cron(Scheduled.CRON_DISABLED);
+
+    /** Returns the schedules of a method. */
     static List<ScheduleDeclaration> of(Method method, ConfigurableBeanFactory beans) {
         UnaryOperator<String> resolver = text -> text.isEmpty() ? text : Placeholders.evaluate(text, beans);
         return AnnotatedElementUtils.findMergedRepeatableAnnotations(method, QueueSchedule.class).stream()
-                .filter(schedule -> !resolver.apply(schedule.cron()).equals(Scheduled.CRON_DISABLED))
                 .map(schedule -> new ScheduleDeclaration(
                         Placeholders.evaluate(schedule.name(), beans),
                         settings(schedule, resolver),
@@ -32,6 +36,9 @@ record ScheduleDeclaration(String name, ScheduleSettings settings, String body) 
     }
 
     private static ScheduleSettings settings(QueueSchedule schedule, UnaryOperator<String> resolver) {
+        if (resolver.apply(schedule.cron()).equals(Scheduled.CRON_DISABLED)) {
+            return DISABLED;
+        }
         Assert.isTrue(
                 schedule.cron().isEmpty() != schedule.every().isEmpty(), "a schedule must have either cron or every");
         var times = schedule.cron().isEmpty()
@@ -53,15 +60,27 @@ record ScheduleDeclaration(String name, ScheduleSettings settings, String body) 
 
     /** Defines the schedule. The queue is created only if it is missing, because that needs a higher role. */
     void define(MessageQueue queue, Runnable createQueue) {
-        var message = Message.of(Content.jsonText(body));
         try {
-            queue.schedule(name, settings, message);
+            applyTo(queue);
         } catch (HoldfastException e) {
             if (!e.code().equals("queue-unknown")) {
                 throw e;
             }
             createQueue.run();
-            queue.schedule(name, settings, message);
+            applyTo(queue);
+        }
+    }
+
+    /** A disabled declaration deletes nothing, because other instances may have enabled it. */
+    private void applyTo(MessageQueue queue) {
+        if (!settings.equals(DISABLED)) {
+            queue.schedule(name, settings, Message.of(Content.jsonText(body)));
+            return;
+        }
+        for (var existing : queue.schedules()) {
+            if (existing.name().equals(name) && !existing.isPaused()) {
+                LOG.warn("The schedule {} of {} still runs despite cron \"-\"; pause or delete it", name, queue.name());
+            }
         }
     }
 }

@@ -34,6 +34,10 @@ abstract class ScheduleContract extends SharedContextContract {
         void tick(Tick tick) {
             ticks.add(tick);
         }
+
+        @QueueListener("idle")
+        @QueueSchedule(name = "disabled", cron = "-")
+        void idle() {}
     }
 
     static class Impossible {
@@ -78,6 +82,11 @@ abstract class ScheduleContract extends SharedContextContract {
         assertThat(reports.schedules()).singleElement().matches(ScheduleStatus::isPaused);
         reports.runSchedule("nightly");
         assertThat(jobs.reports.take()).isAfter(Instant.now().minusSeconds(3_600));
+    }
+
+    @Test
+    void disabledScheduleStillCreatesTheQueueOfItsListener() {
+        assertThat(queue("idle").schedules()).isEmpty();
     }
 
     @Test
