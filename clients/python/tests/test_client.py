@@ -76,6 +76,7 @@ def test_invalid_option_is_named_without_secrets(options: dict[str, Any], messag
         (lambda client: client.lock("a", wait="5s"), "seconds"),
         (lambda client: client.lock("a", lease=-1), "negative"),
         (lambda client: client.lock(7), "must be a str"),
+        (lambda client: client.queue("a").schedule("s", 1, timezone="CET"), "use cron, every, zone"),
         (lambda client: client.queue("a").send(float("nan")), "JSON"),
         (lambda client: client.queue("a").send_all("text"), "list of messages"),
         (lambda client: client.queue("a").worker(asyncio.sleep), "AsyncHoldfast"),

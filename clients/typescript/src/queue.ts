@@ -19,6 +19,7 @@ import { BATCH_MAX, Worker, type WorkerOptions } from "./worker.js";
 const BATCH_BYTES = 512 * 1024;
 /** How long a node purges before it responds. */
 const PURGE_MILLIS = 5000;
+const SCHEDULE_SETTINGS = ["cron", "every", "zone", "overlap", "catchUp", "paused"] as const;
 
 export interface Rate {
   count: number;
@@ -250,6 +251,7 @@ export class Queue<T = unknown> extends Destination {
   /** Creates or replaces a schedule, which sends the body once per occurrence. A repetition changes nothing. */
   async schedule(name: string, body: T | Content, options: ScheduleOptions): Promise<ScheduleStatus> {
     requireOptions(options, 'options after the body, such as { cron: "@daily" }');
+    known(options, ...SCHEDULE_SETTINGS, "group", "priority", "delay", "ttl", "attributes", "signal");
     const { cron, every, zone, overlap, catchUp, paused, signal, ...rest } = options;
     const message = batchItem(this.context.config.codec.encode(body), messageFields(rest));
     const settings = members({ cron, every, zone, overlap, catchUp, paused, message });

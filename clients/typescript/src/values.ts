@@ -59,7 +59,7 @@ export function requireOptions<T extends object>(options: T, expected = "an obje
 /** Returns the options if they have only the given names. */
 export function known<T extends object>(options: T, ...names: (keyof T)[]): T {
   for (const name of Object.keys(requireOptions(options, `an object with options (${names.join(", ")})`))) {
-    if (!names.includes(name as keyof T)) throw new TypeError(`unknown option ${name}`);
+    if (!names.includes(name as keyof T)) throw new TypeError(`unknown option ${name}; use ${names.join(", ")}`);
   }
   return options;
 }

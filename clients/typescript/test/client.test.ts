@@ -64,6 +64,7 @@ test("an invalid argument fails before any request", async () => {
   await using client = answering(() => ({ id: requests++ }));
   await assert.rejects(client.lock("a", { wait: "soon" as never }), /such as "5s"/);
   await assert.rejects(client.lock("a", { timeout: 5 } as never), /unknown option timeout/);
+  await assert.rejects(client.queue("a").schedule("s", 1, { tz: "CET" } as never), /use cron, every, zone/);
   await assert.rejects(client.lock("a", { signal: AbortSignal.abort() }), /AbortError/);
   await assert.rejects(client.semaphore("a").acquire(2 as never), /permits: 2/);
   await assert.rejects(client.queue("a").send(Promise.resolve(1)), /JSON value/);

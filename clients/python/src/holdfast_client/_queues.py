@@ -299,6 +299,8 @@ class AsyncQueue(_Destination):
 
     async def schedule(self, name: str, body: object, **options: Unpack[ScheduleOptions]) -> ScheduleStatus:
         """Creates or replaces a schedule, which sends the body once per occurrence. A repetition changes nothing."""
+        if unknown := options.keys() - ScheduleOptions.__optional_keys__:
+            raise TypeError(f"unknown option {min(unknown)}; use {', '.join(ScheduleOptions.__annotations__)}")
         rest = dict(options)
         settings = members(**{key: rest.pop(key, None) for key in ScheduleSettings.__annotations__})
         if "zone" in settings:
