@@ -60,7 +60,7 @@ print_failed_tests() { # lines for each
   find_reports -name '*.txt' -exec awk -v lines="$1" '
     FNR == 1 { left = 0 }
     /<<< (FAILURE|ERROR)!$/ { left = lines }
-    left > 0 && (!/^\tat / || /io\.holdfast/) { print substr($0, 1, 600); left-- }' {} +
+    left > 0 && NF && (!/^\tat / || /io\.holdfast/) { print substr($0, 1, 600); left-- }' {} +
 }
 
 # Ends with a summary, because a viewer may show only the end of a long log.
