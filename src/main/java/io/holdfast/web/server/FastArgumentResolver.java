@@ -16,6 +16,7 @@ import org.springframework.core.MethodParameter;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.bind.support.WebDataBinderFactory;
 import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.context.request.RequestAttributes;
@@ -58,7 +59,9 @@ final class FastArgumentResolver implements HandlerMethodArgumentResolver {
     public boolean supportsParameter(MethodParameter parameter) {
         var type = parameter.getParameterType();
         if (parameter.hasParameterAnnotation(RequestBody.class)) {
-            return type.isRecord() || type == Map.class;
+            // Actuator's endpoints also take a map, but their requests are not buffered.
+            boolean isOfApi = parameter.getDeclaringClass().isAnnotationPresent(RestController.class);
+            return type.isRecord() || (type == Map.class && isOfApi);
         }
         if (parameter.hasParameterAnnotation(RequestParam.class)) {
             return READ.contains(type);
