@@ -27,6 +27,7 @@ final class ProblemFields {
                 "group: The group concerned",
                 "member: The member concerned",
                 "queue: The queue concerned",
+                "scope: `group` if only the message's group is full or paused",
                 "cache: The cache concerned",
                 "key: The key of the entry concerned",
                 "id: The message concerned",
