@@ -55,6 +55,8 @@ class TopicMemoryTest {
     @Test
     void subscriberWithoutMemorySkipsWhileOthersContinue(@TempDir Path data) throws IOException {
         try (var cluster = new LocalCluster(data, 1, List.of(QUEUES)).startAll()) {
+            Eventually.until(
+                    () -> cluster.raftNode("n1").clusterMembership().features().agreed() == FeatureBound.CURRENT);
             var memory = cluster.raftNode("n1").memory();
             memory.identifySubscribers(queue -> new Subscriber("", queue.name().equals("tap")));
             var group = cluster.group("n1", 0);
