@@ -112,6 +112,13 @@ final class ProxiedClient implements AutoCloseable {
                 .size();
     }
 
+    /** Returns a number that grows with each election in any group. */
+    long sumOfTerms() {
+        return servers.requests().send(Request.get(Request.path("cluster"))).json().objects("groups").stream()
+                .mapToLong(group -> group.number("term", 0))
+                .sum();
+    }
+
     /** Reads the state of this test's resource in a collection. */
     JsonObject read(String collection, String suffix) {
         return servers.requests()

@@ -371,10 +371,12 @@ final class PublicOperations {
             // The lease may expire while a dead connection is tried.
             c.call(() -> assertEquals(lease.fill(BODY, OPTIONS) ? BODY.text() : "", value(c)), () -> {});
         });
-        tests.put(
-                "FillLease.keepAlive()",
-                c -> c.attempts(
-                        c.cache.getOrLease(c.name).lease().orElseThrow()::keepAlive, c.proxy::hasRelayedSuccess));
+        tests.put("FillLease.keepAlive()", c -> {
+            long terms = c.sumOfTerms();
+            var lease = c.cache.getOrLease(c.name).lease().orElseThrow();
+            // A new leader refuses the leases of its predecessor.
+            c.attempts(lease::keepAlive, () -> c.proxy.hasRelayedSuccess() || c.sumOfTerms() > terms);
+        });
         tests.put(
                 "FillLease.release()",
                 c -> c.attempts(

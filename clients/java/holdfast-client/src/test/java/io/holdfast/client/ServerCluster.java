@@ -99,7 +99,12 @@ public final class ServerCluster implements AutoCloseable {
                 "-XX:+UseSerialGC",
                 "-XX:MetaspaceSize=256m",
                 "-XX:TieredStopAtLevel=1",
-                "-Xmx320m"));
+                // A full collection can exceed the election timeout. A small code cache or old generation triggers one.
+                "-XX:ReservedCodeCacheSize=240m",
+                "-XX:SweeperThreshold=50",
+                "-Xmn96m",
+                "-Xms640m",
+                "-Xmx640m"));
         // The server's tests leave an unpacked jar with an AOT cache, which shortens the startup.
         var classes = jar.resolveSibling("classes.aot");
         if (Files.isReadable(classes)) {
