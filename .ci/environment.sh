@@ -18,6 +18,8 @@ export HOLDFAST_DISPOSABLE_CACHE=$PWD/target/disposable-cache
 
 # Maven and the tests run too briefly for the second tier of the JIT, which would take processor time from the nodes.
 TEST_JVM="-XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m"
+# Otherwise the growth of the code cache triggers full collections, which pause embedded nodes.
+TEST_JVM+=" -XX:ReservedCodeCacheSize=240m -XX:SweeperThreshold=50"
 if grep -qs '\[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then TEST_JVM+=" -XX:+UseTransparentHugePages"; fi
 export MAVEN_OPTS=${MAVEN_OPTS:-$TEST_JVM -XX:+UseParallelGC}
 

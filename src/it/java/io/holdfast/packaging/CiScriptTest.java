@@ -43,7 +43,7 @@ class CiScriptTest {
         FileSystemUtils.copyRecursively(Path.of(".ci"), home.resolve(".ci"));
         install(".ci/job", "exec commands/$1 $2");
         for (var stage : STAGES) {
-            define(stage, stage + " 1", report(stage, 0));
+            define(stage, stage + " 1 -", report(stage, 0));
         }
     }
 
@@ -59,8 +59,8 @@ class CiScriptTest {
 
     @Test
     void namedStageRunsAfterWhatItNeedsAndDoesNotCountEarlierReports() throws IOException {
-        define("input", "setup 1", "sleep 0.5; touch input");
-        define("system", "system 1 input", report("system", 0) + "test -e input");
+        define("input", "setup 1 -", "sleep 0.5; touch input");
+        define("system", "system 1 - input", report("system", 0) + "test -e input");
         run(".ci/run unit");
 
         assertThat(run(".ci/run system").output()).doesNotContain("unit").endsWith("\n2 passed, 0 failed, 1 skipped\n");
@@ -68,8 +68,8 @@ class CiScriptTest {
 
     @Test
     void failedTestBlocksOnlyTheDependentJobsAndPrintsHowToRepeatIt() throws IOException {
-        define("unit", "unit 1", report("LockTest", 1) + "false");
-        define("clients", "clients 1 unit", report("clients", 0));
+        define("unit", "unit 1 -", report("LockTest", 1) + "false");
+        define("clients", "clients 1 - unit", report("clients", 0));
 
         var run = run(".ci/run");
 
@@ -81,7 +81,7 @@ class CiScriptTest {
 
     @Test
     void failureOutsideTheTestsFailsTheRun() throws IOException {
-        define("first", "unit 1", "echo cause; exit 3");
+        define("first", "unit 1 -", "echo cause; exit 3");
 
         var run = run(".ci/run unit");
 
@@ -94,18 +94,27 @@ class CiScriptTest {
     @Test
     void narrowJobsOverlapOnSeparatePortsAndWideJobsDoNot() throws IOException {
         for (var job : List.of("a", "b", "c")) {
-            define(job, "unit 1", "touch port-$1; until [ $(ls port-* | wc -l) = 3 ]; do sleep 0.1; done");
+            define(job, "unit 1 -", "touch port-$1; until [ $(ls port-* | wc -l) = 3 ]; do sleep 0.1; done");
         }
         for (var job : List.of("d", "e")) {
-            define(job, "unit 2", "mkdir busy && sleep 0.5 && rmdir busy");
+            define(job, "unit 2 -", "mkdir busy && sleep 0.5 && rmdir busy");
         }
 
         assertThat(run(".ci/run unit").output()).contains("e: passed").endsWith("\n2 passed, 0 failed, 1 skipped\n");
     }
 
     @Test
+    void jobsWithTheSameLockDoNotOverlap() throws IOException {
+        for (var job : List.of("a", "b")) {
+            define(job, "unit 1 network", "mkdir busy && sleep 0.5 && rmdir busy");
+        }
+
+        assertThat(run(".ci/run unit").output()).contains("a: passed", "b: passed");
+    }
+
+    @Test
     void tooManyNodeProcessesFailTheRun() throws IOException {
-        define("wasteful", "system 1", """
+        define("wasteful", "system 1 -", """
                 mkdir bin; cp /bin/sh bin/java
                 for i in $(seq 100); do
                   "$PWD/bin/java" -c 'until [ -e done ]; do sleep 1; done' -jar holdfast.jar --server.port=0 &
@@ -131,7 +140,7 @@ class CiScriptTest {
 
     @Test
     void terminatingTheRunTerminatesItsJobs() throws IOException {
-        define("unit", "unit 1", "echo $$ >pid; exec sleep 300");
+        define("unit", "unit 1 -", "echo $$ >pid; exec sleep 300");
 
         run(".ci/run unit & until [ -s pid ]; do sleep 0.1; done; kill $!");
 
@@ -145,7 +154,7 @@ class CiScriptTest {
         for (var line : Files.readAllLines(Path.of(".ci/jobs"))) {
             if (!line.startsWith("#")) {
                 var row = List.of(line.split(" +"));
-                assertThat(row.subList(3, row.size())).allMatch(stages::containsKey);
+                assertThat(row.subList(4, row.size())).allMatch(stages::containsKey);
                 assertThat(stages.put(row.get(0), row.get(1))).isNull();
             }
         }
@@ -161,7 +170,7 @@ class CiScriptTest {
     @CsvSource({"up, 0, SKIPPED Kubernetes", "load, 1, FAILED with exit code"})
     void kubernetesIsStoppedWhenItsSetupFails(String failing, int exitCode, String message) throws IOException {
         Files.copy(Path.of(".ci/job"), home.resolve("real-job"));
-        define("kubernetes", "kubernetes 1", """
+        define("kubernetes", "kubernetes 1 -", """
                 printf -- '-Dholdfast.%s=required\\n' containers upgrade >>target/ci/required
                 exec bash real-job kubernetes $1
                 """);
@@ -185,7 +194,7 @@ class CiScriptTest {
         return launcher.shell(Duration.ofMinutes(1), command);
     }
 
-    /** @param row the stage, the slots and the needs */
+    /** @param row the stage, the slots, the lock and the needs */
     private void define(String job, String row, String commands) throws IOException {
         table.put(job, job + " " + row);
         Files.write(home.resolve(".ci/jobs"), table.values());
