@@ -46,6 +46,11 @@ class TemporaryRejectionTest {
 
     private static final Map<String, List<Result>> RESULTS = Map.ofEntries(
             Map.entry("session-limit", List.of(new Rejection.SessionsExhausted(1))),
+            Map.entry(
+                    "schedule-limit",
+                    List.of(
+                            new QueueResult.ScheduleRefused(QueueResult.ScheduleRefusal.SCHEDULES_MAX),
+                            new QueueResult.ScheduleRefused(QueueResult.ScheduleRefusal.QUOTA))),
             Map.entry("lock-limit", List.of(new LockResult.Refused(LockResult.Reason.LOCKS_MAX))),
             Map.entry("session-lock-limit", List.of(new LockResult.Refused(LockResult.Reason.SESSION_LOCKS_MAX))),
             Map.entry(
