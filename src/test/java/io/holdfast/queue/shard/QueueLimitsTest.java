@@ -58,7 +58,8 @@ class QueueLimitsTest {
     @Test
     void commandsOutsideTheLimitsAreRejected() {
         assertThatThrownBy(() -> newMessage(null, 10, 0)).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> newMessage("g", 1, 0)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> QueueSettings.DEFAULT.checkPriority(newMessage("g", 1, 0)))
+                .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> newMessage("")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new Send(JOBS, List.of())).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new Send(JOBS, Collections.nCopies(QueueLimits.BATCH_MAX + 1, newMessage(null))))
