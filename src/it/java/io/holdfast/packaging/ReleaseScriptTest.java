@@ -23,13 +23,17 @@ class ReleaseScriptTest {
         repository = new ScratchRepository(
                 home,
                 ".gitattributes .gitignore packages/release cli src/main/filtered"
-                        + " k8s/chart/Chart.yaml pom.xml clients/java/pom.xml clients/java/*/pom.xml"
+                        + " README.md docs/guides docs/reference docs/start packages/build-image Dockerfile docker"
+                        + " k8s/chart/*.yaml pom.xml clients/java/pom.xml clients/java/*/pom.xml"
                         + " clients/python/pyproject.toml clients/typescript/package*.json");
         repository.output("""
                 stub() { printf '#!/usr/bin/env bash\\n%s\\n' "$2" >"$1"; chmod +x "$1"; }
-                mkdir ~/bin
+                mkdir ~/bin site
                 for tool in docker helm dpkg-deb objcopy npm python3; do stub ~/bin/$tool 'echo "${0##*/} $*" >>~/calls'; done
                 stub ~/bin/jlink 'echo 25.0.1'
+                stub ~/bin/jar 'touch "$2"'
+                stub site/build 'mkdir -p site/target/html; cp docs/reference/clients.md site/target/html'
+                stub packages/check-jar 'test -f target/holdfast.jar'
                 stub packages/build 'mkdir target/packages; touch target/packages/holdfast.{tar.gz,deb}'
                 stub mvnw 'for module in clients/java/holdfast-*; do
                     mkdir -p target $module/target
@@ -60,15 +64,30 @@ class ReleaseScriptTest {
                 .contains("version = \"1.2.0rc1\"", "\"version\": \"1.2.0-RC1\"")
                 .doesNotContain("-SNAPSHOT");
         assertThat(repository.output("cat ~/calls"))
-                .contains("REVISION=" + head, "python3 -m hatchling build", "npm pack")
+                .contains("REVISION=" + head, "-t holdfast:1.2.0-RC1", "python3 -m hatchling build", "npm pack")
                 .doesNotContain(" push ");
         assertThat(repository.output("cd target/dist/*; sha256sum -c SHA256SUMS"))
                 .contains(
                         "holdfast-1.2.0-RC1.jar: OK",
                         "holdfast-clients-1.2.0-RC1.pom: OK",
                         "holdfast-test-server-1.2.0-RC1.jar: OK",
+                        "holdfast-test-server-1.2.0-RC1-sources.jar.sha1: OK",
                         "holdfast-spring-boot-test-1.2.0-RC1.jar: OK",
                         "holdfast-client-1.2.0-RC1-javadoc.jar: OK");
+        assertThat(repository.output("tar -xOzf target/dist/*/*-site.tar.gz"))
+                .contains("1.2.0-RC1")
+                .doesNotContain("-SNAPSHOT");
+    }
+
+    @Test
+    void pomAndChartNameThePublishedLocations() throws Exception {
+        repository.output("HOLDFAST_SOURCE_URL=https://example.org/holdfast"
+                + " HOLDFAST_IMAGE_REPOSITORY=example.org/images/holdfast packages/release 1.2.0-RC1");
+
+        assertThat(repository.output("cat target/dist/*/maven/io/holdfast/holdfast-clients/*/*.pom"))
+                .contains("<connection>scm:git:https://example.org/holdfast</connection>", "<developers>");
+        assertThat(repository.output("tar -xOzf target/dist/*/*-source.tar.gz --wildcards '*/values.yaml'"))
+                .contains("repository: example.org/images/holdfast");
     }
 
     @ParameterizedTest
