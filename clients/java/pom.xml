@@ -343,6 +343,7 @@
                                 <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
                                 <!-- A new annotation element with a default is reported as an abstract method. -->
                                 <excludes>
+                                    <exclude>io.holdfast.spring.QueueListener#prefetch()</exclude>
                                     <exclude>io.holdfast.spring.QueueListener#timeout()</exclude>
                                 </excludes>
                             </parameter>

@@ -23,7 +23,9 @@ final class Delivery {
     private Wait timeout = Wait.NONE;
     private Runnable onLost = () -> {};
     private @Nullable Renewal renewal;
+    private @Nullable Renewal prefetchRenewal;
     private @Nullable Future<?> timer;
+    private volatile boolean isStale;
     private boolean isStopped;
     private boolean isLost;
 
@@ -39,6 +41,36 @@ final class Delivery {
         hidden = new Wait(sentNanos, sinceArrival.nanos(), true);
     }
 
+    /** Extends the message while it waits in a {@link Prefetcher}. No work has begun, so a loss needs no listener. */
+    synchronized void beginPrefetch() {
+        prefetchRenewal = new Renewal(background, visibility, this::renew, "stale-receipt", () -> {})
+                .startIn(nanosUntilRenewal());
+    }
+
+    /** Ends those extensions, and returns whether the message is certainly still hidden. */
+    boolean endPrefetch() {
+        if (nanosUntilDeadline() <= 0) {
+            awaitFirstExtension(sinceArrival);
+        }
+        stopPrefetchRenewal();
+        return !isStale && nanosUntilDeadline() > 0;
+    }
+
+    private synchronized void stopPrefetchRenewal() {
+        if (prefetchRenewal != null) {
+            prefetchRenewal.stop();
+            prefetchRenewal = null;
+        }
+    }
+
+    private long nanosUntilRenewal() {
+        return hidden.remainingNanos() - hidden.nanos() / 3 * 2;
+    }
+
+    private synchronized long nanosUntilDeadline() {
+        return hidden.remainingNanos() - hidden.nanos() / 5;
+    }
+
     void keepHidden(Duration limit, Runnable listener) {
         long delayNanos;
         synchronized (this) {
@@ -47,20 +79,20 @@ final class Delivery {
             }
             onLost = listener;
             timeout = Wait.of(limit);
-            delayNanos = hidden.remainingNanos() - hidden.nanos() / 3 * 2;
+            delayNanos = nanosUntilRenewal();
             renewal = new Renewal(background, visibility, this::renew, "stale-receipt", loss).startIn(delayNanos);
             background.addCloseListener(loss);
         }
         if (delayNanos <= 0) {
-            awaitFirstExtension();
+            awaitFirstExtension(timeout);
         }
         checkDeadline();
     }
 
     /** A long poll cannot be told from a delayed response, so only an extension shows how much time is left. */
-    private void awaitFirstExtension() {
+    private void awaitFirstExtension(Wait limit) {
         try {
-            sinceArrival.await(firstExtension, Math.min(sinceArrival.remainingNanos(), timeout.remainingNanos()));
+            sinceArrival.await(firstExtension, Math.min(sinceArrival.remainingNanos(), limit.remainingNanos()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -80,6 +112,7 @@ final class Delivery {
             extension.accept(time);
         } catch (HoldfastException e) {
             if (e.code().equals("stale-receipt")) {
+                isStale = true;
                 lose();
             }
             throw e;
@@ -105,7 +138,7 @@ final class Delivery {
     }
 
     private long remainingNanos() {
-        return Math.min(hidden.remainingNanos() - hidden.nanos() / 5, timeout.remainingNanos());
+        return Math.min(nanosUntilDeadline(), timeout.remainingNanos());
     }
 
     boolean isLost() {
@@ -131,6 +164,7 @@ final class Delivery {
 
     /** Ends the extensions, if they have begun, without reporting a loss. */
     synchronized void stop() {
+        stopPrefetchRenewal();
         if (renewal != null) {
             isStopped = true;
             renewal.stop();

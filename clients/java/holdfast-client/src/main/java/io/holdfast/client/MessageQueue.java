@@ -151,6 +151,11 @@ public final class MessageQueue {
      */
     public List<ReceivedMessage> acknowledgeAndReceive(List<ReceivedMessage> done, int max, Duration wait)
             throws InterruptedException {
+        return acknowledgeAndReceive(done, max, false, wait);
+    }
+
+    List<ReceivedMessage> acknowledgeAndReceive(
+            List<ReceivedMessage> done, int max, boolean isOnePerGroup, Duration wait) throws InterruptedException {
         Objects.requireNonNull(wait, "wait");
         var unsent = List.copyOf(done);
         unsent.forEach(ReceivedMessage::stopRenewal);
@@ -159,7 +164,7 @@ public final class MessageQueue {
             acknowledge(unsent);
             unsent = List.of();
         }
-        var receiver = new Receiver(unsent, max, Wait.of(wait));
+        var receiver = new Receiver(unsent, max, isOnePerGroup, Wait.of(wait));
         var received = isGuarded
                 ? endpoint.receive(receiver, receiver.deadline)
                 : shared.receives().receive(receiver);
@@ -171,6 +176,45 @@ public final class MessageQueue {
         var messages = new ArrayList<ReceivedMessage>();
         received.forEach(message -> messages.add(new ReceivedMessage(this, message, receiver.sentNanos)));
         return messages;
+    }
+
+    /**
+     * Returns a prefetcher that supplies one message at a time. The caller must close it.
+     *
+     * @param messages how many messages may wait for a thread, from 1 to {@value Prefetcher#MESSAGES_MAX}
+     */
+    public Prefetcher prefetch(int messages) {
+        return prefetch(messages, 1);
+    }
+
+    /**
+     * Returns a prefetcher that supplies batches, each of which may have several messages of a group.
+     *
+     * @param messages how many messages may wait for a thread; at least one batch, and rounded down to whole batches
+     * @param batchSize the maximum number of messages in a batch, from 1 to {@value #BATCH_MAX}
+     */
+    public Prefetcher prefetch(int messages, int batchSize) {
+        return new Prefetcher(() -> this, background, messages, batchSize);
+    }
+
+    /** Releases messages in as few requests as possible, ignoring those whose delivery has already ended. */
+    void release(List<ReceivedMessage> messages) {
+        for (var part : BatchParts.of(
+                        messages, BATCH_MAX, message -> message.receipt().length())
+                .parts()) {
+            var releases = part.stream()
+                    .map(message -> Map.of("receipt", message.receipt()))
+                    .toList();
+            var request = Request.post(endpoint.path("/settle"), Map.of("releases", releases));
+            var outcomes =
+                    endpoint.send(request.inBulkhead("settlements")).json().objects("outcomes");
+            for (int index = 0; index < outcomes.size(); index++) {
+                var outcome = outcomes.get(index).text("outcome");
+                if (!Settlement.isSuccess(outcome) && !outcome.equals("stale")) {
+                    trySettle(Settlement.Kind.RELEASE, part.get(index)); // its shard was unavailable
+                }
+            }
+        }
     }
 
     /**
@@ -211,14 +255,22 @@ public final class MessageQueue {
     }
 
     private void acknowledge(ReceivedMessage message, List<ReceivedMessage> stale) {
+        if (!trySettle(Settlement.Kind.ACKNOWLEDGE, message)) {
+            stale.add(message);
+        }
+    }
+
+    /** Returns false if the receipt is stale. */
+    private boolean trySettle(Settlement.Kind kind, ReceivedMessage message) {
         try {
-            settle(new Settlement(Settlement.Kind.ACKNOWLEDGE, message.receipt(), Map.of()));
+            settle(new Settlement(kind, message.receipt(), Map.of()));
             message.markSettled();
+            return true;
         } catch (HoldfastException e) {
             if (!e.code().equals("stale-receipt")) {
                 throw e;
             }
-            stale.add(message);
+            return false;
         }
     }
 

@@ -54,7 +54,9 @@ record QueueEndpoint(ClusterClient cluster, String name, String consumer, Guard 
             boolean isLast = polling.remainingNanos() <= POLL_MAX.toNanos();
             var attempts = new ReceiveAttempts(() -> {
                 var time = polling.remaining(POLL_MAX);
-                var options = Map.of("max", receiver.max, "wait", Request.duration(time));
+                var options = receiver.isOnePerGroup
+                        ? Map.of("max", receiver.max, "wait", Request.duration(time), "onePerGroup", true)
+                        : Map.of("max", receiver.max, "wait", Request.duration(time));
                 return receiveRequest(receiver.receipts(), options).held(time);
             });
             receiver.sentNanos = System.nanoTime();

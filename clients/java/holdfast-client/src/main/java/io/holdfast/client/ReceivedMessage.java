@@ -135,6 +135,15 @@ public final class ReceivedMessage {
         return delivery.isLost();
     }
 
+    void beginPrefetch() {
+        delivery.beginPrefetch();
+    }
+
+    /** Returns whether the message is still hidden from other consumers. */
+    boolean endPrefetch() {
+        return delivery.endPrefetch();
+    }
+
     void stopRenewal() {
         delivery.stop();
     }

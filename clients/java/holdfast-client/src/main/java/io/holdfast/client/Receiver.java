@@ -7,6 +7,7 @@ import java.util.List;
 final class Receiver {
 
     final int max;
+    final boolean isOnePerGroup;
     final Wait deadline;
 
     /** When the latest request was first sent. The visibility timeout of its messages cannot have begun earlier. */
@@ -15,9 +16,10 @@ final class Receiver {
     private volatile List<ReceivedMessage> unsent;
     private volatile List<ReceivedMessage> undecided = List.of();
 
-    Receiver(List<ReceivedMessage> done, int max, Wait deadline) {
+    Receiver(List<ReceivedMessage> done, int max, boolean isOnePerGroup, Wait deadline) {
         unsent = done;
         this.max = max;
+        this.isOnePerGroup = isOnePerGroup;
         this.deadline = deadline;
     }
 

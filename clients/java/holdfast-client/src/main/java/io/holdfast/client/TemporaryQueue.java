@@ -113,6 +113,39 @@ public final class TemporaryQueue implements AutoCloseable {
         }
     }
 
+    /** Like {@link MessageQueue#prefetch(int, int)}. A gap also discards the messages that are waiting. */
+    public Prefetcher prefetch(int messages, int batchSize) {
+        return new Prefetcher(new CurrentQueue(), queues.background, messages, batchSize);
+    }
+
+    private final class CurrentQueue implements PrefetchSource {
+
+        @Override
+        public @Nullable MessageQueue queue() {
+            var known = confirmed.get();
+            return known != null && known.session().isAlive() ? known.queue() : null;
+        }
+
+        @Override
+        public void restore(Wait wait) throws InterruptedException {
+            current(wait);
+        }
+
+        @Override
+        public boolean onMissing(MessageQueue queue) {
+            var known = confirmed.get();
+            if (known != null && known.queue().equals(queue)) {
+                confirmed.compareAndSet(known, null);
+            }
+            return true;
+        }
+
+        @Override
+        public boolean isCurrent(ReceivedMessage message) {
+            return message.queue.equals(queue());
+        }
+    }
+
     /** Returns the name, after creating the queue if it is new or known to be lost. */
     String address() throws InterruptedException {
         return current(Wait.of(context.cluster().limit)).queue().name();

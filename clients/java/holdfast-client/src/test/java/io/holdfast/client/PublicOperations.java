@@ -51,6 +51,7 @@ final class PublicOperations {
         queues();
         settlements();
         TopicOperations.addTo(tests);
+        PrefetchOperations.addTo(tests);
         QueueManagementOperations.addTo(tests);
         cacheReads();
         cacheWrites();

@@ -41,13 +41,13 @@ class PublicOperationsTest {
             entry(Locks.class, "lock|readLock|readWriteLock"),
             entry(MemberGroup.class, "name"),
             entry(Membership.class, "isActive"),
-            entry(MessageQueue.class, "guardedBy|name"),
+            entry(MessageQueue.class, "guardedBy|name|prefetch"),
             entry(Object.class, ".*"),
             entry(Permits.class, "count|token"),
             entry(ReceivedMessage.class, "attempt|attributes|body|fence|group|id|isLost|isSettled|subject|visibility"),
             entry(SharedCache.class, "name"),
             entry(SharedSemaphore.class, "name"),
-            entry(TemporaryQueue.class, "name|onGap"),
+            entry(TemporaryQueue.class, "name|onGap|prefetch"),
             entry(Topic.class, "guardedBy|mandatory|name|optional"),
             entry(Watch.class, "close"));
 

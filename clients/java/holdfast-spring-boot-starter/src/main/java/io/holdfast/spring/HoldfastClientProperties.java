@@ -100,8 +100,9 @@ record HoldfastClientProperties(
     }
 
     /** Settings of one listener. A null component leaves the annotation's value or the global setting in effect. */
-    record ListenerOverrides(Integer concurrency, Integer batch, Boolean autoStartup, Duration timeout) {
+    record ListenerOverrides(
+            Integer concurrency, Integer batch, Integer prefetch, Boolean autoStartup, Duration timeout) {
 
-        static final ListenerOverrides NONE = new ListenerOverrides(null, null, null, null);
+        static final ListenerOverrides NONE = new ListenerOverrides(null, null, null, null, null);
     }
 }

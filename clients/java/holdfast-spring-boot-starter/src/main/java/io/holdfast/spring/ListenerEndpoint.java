@@ -1,6 +1,7 @@
 package io.holdfast.spring;
 
 import io.holdfast.client.MessageQueue;
+import io.holdfast.client.Prefetcher;
 import java.time.Duration;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -8,9 +9,10 @@ import org.jspecify.annotations.Nullable;
 /** A {@link QueueListener} method with its effective settings. */
 record ListenerEndpoint(
         String id,
-        Function<StartupDeadline, ListenerSource> sources,
+        Function<StartupDeadline, ListenerSource.Direct> sources,
         int concurrency,
         int batch,
+        int prefetch,
         @Nullable Duration timeout,
         ListenerMethod method) {
 
@@ -26,5 +28,15 @@ record ListenerEndpoint(
             throw new IllegalStateException("the batch size of " + method + " must be from 1 to "
                     + MessageQueue.BATCH_MAX + ", but is " + batch);
         }
+        if (prefetch != 0 && (prefetch < batch || prefetch > Prefetcher.MESSAGES_MAX)) {
+            throw new IllegalStateException("the prefetch of " + method + " must be 0 or from " + batch
+                    + (batch > 1 ? " (one batch)" : "") + " to " + Prefetcher.MESSAGES_MAX + ", but is " + prefetch);
+        }
+    }
+
+    /** Returns the source for one start of the listener. */
+    ListenerSource open(StartupDeadline deadline) {
+        var source = sources.apply(deadline);
+        return prefetch == 0 ? source : new PrefetchingSource(source, prefetch, concurrency);
     }
 }

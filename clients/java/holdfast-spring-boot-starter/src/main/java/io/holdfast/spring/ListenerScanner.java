@@ -83,6 +83,7 @@ final class ListenerScanner {
         var settings = overrides.getOrDefault(id, ListenerOverrides.NONE);
         int concurrency = Objects.requireNonNullElse(settings.concurrency(), listener.concurrency());
         int batch = Objects.requireNonNullElse(settings.batch(), listener.batch());
+        int prefetch = Objects.requireNonNullElse(settings.prefetch(), listener.prefetch());
         // Only the annotation decides whether a List parameter is a batch or a single JSON array.
         boolean isBatch = listener.batch() > 1;
         if (batch > 1 && !isBatch) {
@@ -102,15 +103,15 @@ final class ListenerScanner {
         }
         if (isTemporary) {
             Runnable onGap = () -> events.publishEvent(new SubscriptionGapEvent(id, topic));
-            Function<StartupDeadline, ListenerSource> sources =
+            Function<StartupDeadline, ListenerSource.Direct> sources =
                     deadline -> new TemporarySubscription(queues.topic(topic), patterns, concurrency, onGap, deadline);
-            return new ListenerEndpoint(id, sources, concurrency, batch, timeout, invoker);
+            return new ListenerEndpoint(id, sources, concurrency, batch, prefetch, timeout, invoker);
         }
         var source = new ListenerSource.Durable(queues.resolve(queue), queues);
         if (!topic.isEmpty()) {
             queues.declareSubscription(queue, topic, patterns);
         }
-        return new ListenerEndpoint(id, deadline -> source, concurrency, batch, timeout, invoker);
+        return new ListenerEndpoint(id, deadline -> source, concurrency, batch, prefetch, timeout, invoker);
     }
 
     /** The type arguments of a bean such as {@code new Importer<Order>()} are known only from its factory method. */

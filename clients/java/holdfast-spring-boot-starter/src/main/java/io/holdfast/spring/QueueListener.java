@@ -44,8 +44,9 @@ public @interface QueueListener {
 
     /**
      * The ID of this listener in the {@link QueueListenerRegistry} and in the properties under {@code
-     * holdfast.client.listeners}, which override {@link #concurrency}, {@link #batch} and {@link #timeout}. Defaults to the
-     * queue name, or else the topic. Listeners with the same ID are configured, started and stopped together.
+     * holdfast.client.listeners}, which override {@link #concurrency}, {@link #batch}, {@link #prefetch} and {@link
+     * #timeout}. Defaults to the queue name, or else the topic. Listeners with the same ID are configured, started and
+     * stopped together.
      */
     String id() default "";
 
@@ -57,6 +58,13 @@ public @interface QueueListener {
      * When a batch fails, its messages are retried individually, so that one bad message does not fail the others.
      */
     int batch() default 1;
+
+    /**
+     * The maximum number of messages to receive in advance, in addition to those being processed: 0, or from {@link
+     * #batch} to 1,000. They are kept hidden, keep the order of their groups, and are released when the listener stops.
+     * Prefetching speeds up short methods, but priorities, rates and pauses do not apply to a message once it waits here.
+     */
+    int prefetch() default 0;
 
     /**
      * The maximum time to process a message or batch, such as {@code 5m}, or a placeholder. Afterwards the method is

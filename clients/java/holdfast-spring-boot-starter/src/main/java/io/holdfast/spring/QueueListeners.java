@@ -118,7 +118,7 @@ final class QueueListeners
         var started = new CopyOnWriteArrayList<QueueWorker>();
         latest.put(id, started);
         for (var endpoint : endpoints.get(id)) {
-            var source = endpoint.sources().apply(deadline);
+            var source = endpoint.open(deadline);
             for (int number = 1; number <= endpoint.concurrency(); number++) {
                 var worker = new QueueWorker(endpoint, source, observations, number, () -> stop(id));
                 workers.add(worker);

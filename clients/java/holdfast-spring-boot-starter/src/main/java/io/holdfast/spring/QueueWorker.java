@@ -14,10 +14,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Receives messages on a dedicated thread and passes them to a listener. It does not prefetch, so no message remains in
- * flight after it stops.
- */
+/** Receives messages on a dedicated thread and passes them to a listener. */
 final class QueueWorker implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(QueueWorker.class);
@@ -99,8 +96,11 @@ final class QueueWorker implements Runnable {
     }
 
     /** Stops receiving after the current poll or invocation. */
-    void stop() {
-        isStopping = true;
+    synchronized void stop() {
+        if (!isStopping) {
+            isStopping = true;
+            queue.stopReceiving();
+        }
     }
 
     /** Interrupts the listener and releases its messages. */
@@ -163,6 +163,9 @@ final class QueueWorker implements Runnable {
             try {
                 var messages = queue.acknowledgeAndReceive(processed, batch, POLL);
                 fault = null;
+                if (queue.acknowledgesInBackground()) {
+                    return messages;
+                }
                 for (var message : unsettled(processed)) {
                     LOG.warn("{} could not acknowledge {}, which may have been redelivered", method, message);
                 }

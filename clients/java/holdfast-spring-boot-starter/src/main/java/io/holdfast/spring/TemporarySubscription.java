@@ -1,6 +1,7 @@
 package io.holdfast.spring;
 
 import io.holdfast.client.HoldfastException;
+import io.holdfast.client.Prefetcher;
 import io.holdfast.client.ReceivedMessage;
 import io.holdfast.client.TemporaryQueue;
 import io.holdfast.client.Topic;
@@ -11,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The temporary queue that the workers of a listener share. The last worker to end deletes it. */
-final class TemporarySubscription implements ListenerSource {
+final class TemporarySubscription implements ListenerSource.Direct {
 
     private static final Logger LOG = LoggerFactory.getLogger(TemporarySubscription.class);
 
@@ -53,6 +54,11 @@ final class TemporarySubscription implements ListenerSource {
     public List<ReceivedMessage> acknowledgeAndReceive(List<ReceivedMessage> done, int max, Duration wait)
             throws InterruptedException {
         return queue().acknowledgeAndReceive(done, max, wait);
+    }
+
+    @Override
+    public Prefetcher prefetch(int messages, int batch) {
+        return queue().prefetch(messages, batch);
     }
 
     /** Tries every message, because one that is left out would be kept hidden for ever. */

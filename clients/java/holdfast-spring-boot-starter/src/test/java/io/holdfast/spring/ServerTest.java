@@ -86,6 +86,16 @@ class ServerTest {
 
     @Nested
     @Execution(ExecutionMode.SAME_THREAD)
+    class Prefetch extends PrefetchContract {
+
+        @Override
+        TestNode node() {
+            return node;
+        }
+    }
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
     class LockedMethods extends LockedMethodsContract {
 
         @Override

@@ -1,0 +1,362 @@
+package io.holdfast.client;
+
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Receives and acknowledges messages in the background, while any number of threads process earlier ones. Messages are
+ * kept hidden while they wait here, and are released when the prefetcher stops.
+ *
+ * <p>An ordered group has at most one message or batch in flight, so its order does not depend on the threads. For the
+ * cluster, a waiting message has been delivered: priorities, rates and pauses no longer apply to it.
+ *
+ * @see MessageQueue#prefetch(int)
+ */
+public final class Prefetcher implements AutoCloseable {
+
+    /** The maximum number of messages to prefetch. */
+    public static final int MESSAGES_MAX = 1_000;
+
+    private static final System.Logger LOG = System.getLogger(Prefetcher.class.getName());
+
+    /** Short enough to wait out on stop. An interrupted poll could hide a message until its visibility timeout. */
+    private static final Duration POLL = Duration.ofSeconds(2);
+
+    /** The poll after a failure, which is reported until a receive has ended normally. */
+    private static final Duration RECOVERY_POLL = Duration.ofSeconds(1);
+
+    /** How long an acknowledgement and a receive wait for each other, in order to share a request. */
+    private static final Duration LINGER = Duration.ofMillis(20);
+
+    private final PrefetchSource source;
+    private final BackgroundTasks background;
+    private final int batchSize;
+
+    /** The number of batches that may wait. A single message counts as a batch. */
+    private final int capacity;
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition available = lock.newCondition();
+    private final Condition finished = lock.newCondition();
+    private final Deque<List<ReceivedMessage>> waiting = new ArrayDeque<>();
+    private final List<ReceivedMessage> processed = new ArrayList<>();
+
+    private int idleThreads;
+    private int requestedBatches;
+    private int runningTasks;
+    private boolean isAcknowledging;
+
+    /** Whether the latest receive got all that it requested. */
+    private boolean hasBacklog;
+
+    private @Nullable RuntimeException failure;
+    private @Nullable Future<?> lingerTimer;
+    private volatile boolean isStopped;
+
+    Prefetcher(PrefetchSource source, BackgroundTasks background, int messages, int batchSize) {
+        if (batchSize < 1 || batchSize > MessageQueue.BATCH_MAX) {
+            throw new IllegalArgumentException(
+                    "the batch size must be from 1 to " + MessageQueue.BATCH_MAX + ", but is " + batchSize);
+        }
+        if (messages < batchSize || messages > MESSAGES_MAX) {
+            throw new IllegalArgumentException(
+                    "the prefetch must be from " + batchSize + " to " + MESSAGES_MAX + ", but is " + messages);
+        }
+        this.source = source;
+        this.background = background;
+        this.batchSize = batchSize;
+        capacity = messages / batchSize;
+    }
+
+    /**
+     * Returns the next message or batch. The first call starts the prefetching. The returned messages are no longer
+     * extended, and part of their visibility timeout has passed, so call {@link ReceivedMessage#keepHidden} for long work.
+     *
+     * @param wait the maximum time to wait; zero returns only what has already arrived
+     * @return an empty list if the wait timed out or this prefetcher has stopped
+     * @throws HoldfastException if no message is waiting and the latest request failed; the next call retries
+     */
+    public List<ReceivedMessage> receive(Duration wait) throws InterruptedException {
+        var deadline = Wait.of(Objects.requireNonNull(wait, "wait"));
+        while (!isStopped) {
+            source.restore(deadline);
+            var batch = take(deadline);
+            if (batch == null) {
+                if (deadline.isOver()) {
+                    break;
+                }
+            } else if (batch.stream().allMatch(message -> source.isCurrent(message) && message.endPrefetch())) {
+                return batch;
+            } else {
+                LOG.log(Level.WARNING, "skipping {0}: the delivery ended while it was prefetched", batch);
+                locked(() -> release(batch));
+            }
+        }
+        return List.of();
+    }
+
+    private @Nullable List<ReceivedMessage> take(Wait deadline) throws InterruptedException {
+        lock.lockInterruptibly();
+        idleThreads++;
+        try {
+            var earlierFailure = failure;
+            startReceives(false);
+            startSettlements(false);
+            while (waiting.isEmpty()
+                    && !isStopped
+                    && !deadline.isOver()
+                    && source.queue() != null
+                    && (failure == null || failure.equals(earlierFailure))) {
+                available.awaitNanos(deadline.remainingNanos());
+            }
+            if (isStopped) {
+                return null;
+            }
+            if (waiting.isEmpty() && failure != null) {
+                throw failure;
+            }
+            return waiting.poll();
+        } finally {
+            idleThreads--;
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Acknowledges a message in the background, normally with the next receive. If that fails, a warning is logged and
+     * the message is redelivered. After {@link #stop()}, this method calls {@link ReceivedMessage#acknowledge()}.
+     */
+    public void acknowledge(ReceivedMessage message) {
+        message.stopRenewal();
+        lock.lock();
+        try {
+            if (!isStopped) {
+                processed.add(message);
+                startLingerTimer();
+                return;
+            }
+        } finally {
+            lock.unlock();
+        }
+        message.acknowledge();
+    }
+
+    /** Stops receiving, and releases the waiting messages in the background, without counting a failure. */
+    public void stop() {
+        locked(() -> {
+            isStopped = true;
+            available.signalAll();
+            startSettlements(true);
+        });
+    }
+
+    /** {@linkplain #stop Stops}, and waits for the current poll of up to 2 s, the acknowledgements and the releases. */
+    @Override
+    public void close() {
+        stop();
+        locked(() -> {
+            while (runningTasks > 0) {
+                finished.awaitUninterruptibly();
+            }
+        });
+    }
+
+    private int freeBatches() {
+        return capacity + idleThreads - waiting.size() - requestedBatches;
+    }
+
+    private boolean needsRefill() {
+        return !isStopped && failure == null && requestedBatches == 0 && 2 * freeBatches() >= capacity;
+    }
+
+    /** Receives run concurrently only for several idle threads, so a single thread gets the queue's order. */
+    private void startReceives(boolean hasLingered) {
+        var queue = source.queue();
+        if (queue == null || isStopped) {
+            available.signalAll();
+            return;
+        }
+        while (idleThreads > waiting.size() + requestedBatches || (needsRefill() && (hasBacklog || hasLingered))) {
+            int batches = batchSize == 1 ? Math.min(freeBatches(), MessageQueue.BATCH_MAX) : 1;
+            var done = takeProcessed();
+            var poll = failure == null ? POLL : RECOVERY_POLL;
+            if (!start(() -> fetch(queue, done, batches, poll))) {
+                failure = new ClientClosedException();
+                available.signalAll();
+                return;
+            }
+            requestedBatches += batches;
+        }
+        if (needsRefill()) {
+            startLingerTimer();
+        }
+    }
+
+    private void startSettlements(boolean hasLingered) {
+        if (!processed.isEmpty() && !isAcknowledging) {
+            if (hasLingered || isStopped || mayBlockIdleThread()) {
+                var done = takeProcessed();
+                isAcknowledging = start(() -> {
+                    try {
+                        sendAcknowledgements(done);
+                    } finally {
+                        locked(() -> isAcknowledging = false);
+                    }
+                });
+            } else {
+                startLingerTimer();
+            }
+        }
+        // A poll that is still running would receive the released messages again.
+        if (isStopped && requestedBatches == 0 && !waiting.isEmpty()) {
+            release(waiting.stream().flatMap(List::stream).toList());
+            waiting.clear();
+        }
+    }
+
+    /** The next message of a group is delivered only after the acknowledgement of the previous one. */
+    private boolean mayBlockIdleThread() {
+        return idleThreads > waiting.size()
+                && processed.stream().anyMatch(message -> !message.group().isEmpty());
+    }
+
+    private void startLingerTimer() {
+        if (lingerTimer == null) {
+            lingerTimer = background.schedule(() -> locked(this::onLingered), LINGER.toNanos());
+        }
+    }
+
+    private void onLingered() {
+        lingerTimer = null;
+        startRequests(true);
+    }
+
+    /** Only the application's next call retries a failed receive. */
+    private void startRequests(boolean hasLingered) {
+        if (failure == null) {
+            startReceives(hasLingered);
+        }
+        startSettlements(hasLingered);
+    }
+
+    private List<ReceivedMessage> takeProcessed() {
+        if (lingerTimer != null) {
+            lingerTimer.cancel(false);
+            lingerTimer = null;
+        }
+        var done = unsettled(processed);
+        processed.clear();
+        return done;
+    }
+
+    /** Runs a task that {@link #close()} waits for, without the lock. Returns false if the client is closed. */
+    private boolean start(Runnable task) {
+        boolean isStarted = background.execute(() -> {
+            try {
+                task.run();
+            } finally {
+                locked(() -> {
+                    runningTasks--;
+                    finished.signalAll();
+                    startRequests(false);
+                });
+            }
+        });
+        if (isStarted) {
+            runningTasks++;
+        }
+        return isStarted;
+    }
+
+    private void fetch(MessageQueue queue, List<ReceivedMessage> done, int batches, Duration poll) {
+        try {
+            var messages = queue.acknowledgeAndReceive(done, batches * batchSize, batchSize == 1, poll);
+            messages.forEach(ReceivedMessage::beginPrefetch);
+            locked(() -> onReceived(batches, messages));
+        } catch (HoldfastException e) {
+            onFailed(batches, e.code().equals("queue-unknown") && source.onMissing(queue) ? null : e);
+        } catch (InterruptedException e) {
+            onFailed(batches, new ClientClosedException());
+        } catch (RuntimeException e) {
+            onFailed(batches, e);
+        } catch (Error e) {
+            onFailed(batches, new IllegalStateException("a background receive failed", e));
+        }
+        sendAcknowledgements(done); // those that the receive did not confirm
+    }
+
+    private void onReceived(int batches, List<ReceivedMessage> messages) {
+        requestedBatches -= batches;
+        failure = null;
+        hasBacklog = messages.size() == batches * batchSize;
+        for (int from = 0; from < messages.size(); from += batchSize) {
+            waiting.add(List.copyOf(messages.subList(from, Math.min(from + batchSize, messages.size()))));
+            available.signal();
+        }
+    }
+
+    /** @param cause null if an idle thread only has to restore the queue */
+    private void onFailed(int batches, @Nullable RuntimeException cause) {
+        locked(() -> {
+            requestedBatches -= batches;
+            failure = cause;
+            available.signalAll();
+        });
+    }
+
+    private void sendAcknowledgements(List<ReceivedMessage> messages) {
+        settle(messages, (queue, remaining) -> {
+            for (var stale : queue.acknowledge(remaining)) {
+                LOG.log(Level.WARNING, "could not acknowledge {0}, which has been redelivered", stale);
+            }
+        });
+    }
+
+    private void release(List<ReceivedMessage> messages) {
+        messages.forEach(ReceivedMessage::stopRenewal);
+        start(() -> settle(messages, MessageQueue::release));
+    }
+
+    private void settle(List<ReceivedMessage> messages, BiConsumer<MessageQueue, List<ReceivedMessage>> request) {
+        var queue = source.queue();
+        var remaining = unsettled(messages);
+        if (queue == null || remaining.isEmpty()) {
+            return;
+        }
+        try {
+            request.accept(queue, remaining);
+        } catch (HoldfastException | ClientClosedException e) {
+            LOG.log(
+                    Level.WARNING,
+                    "could not settle {0} messages of {1}, which may be redelivered: {2}",
+                    remaining.size(),
+                    queue.name(),
+                    e.getMessage());
+        }
+    }
+
+    private List<ReceivedMessage> unsettled(List<ReceivedMessage> messages) {
+        return messages.stream()
+                .filter(message -> !message.isSettled() && source.isCurrent(message))
+                .toList();
+    }
+
+    private void locked(Runnable action) {
+        lock.lock();
+        try {
+            action.run();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

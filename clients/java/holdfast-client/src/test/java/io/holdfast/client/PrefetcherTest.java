@@ -1,0 +1,174 @@
+package io.holdfast.client;
+
+import static io.holdfast.client.Waits.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.holdfast.client.FakeNode.Answer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class PrefetcherTest extends FakeNodeFixture {
+
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    private final BlockingQueue<Answer> responses = new LinkedBlockingQueue<>();
+    private volatile Runnable onReceive = () -> {};
+    private MessageQueue jobs;
+
+    @BeforeEach
+    void serveQueue() {
+        jobs = holdfast.queue("jobs");
+        node.on("/receive", call -> nextResponse());
+        node.on("/settle", call -> call.text().contains("\"receive\"") ? nextResponse() : Answer.json(200, Map.of()));
+    }
+
+    private Answer nextResponse() {
+        onReceive.run();
+        var response = responses.poll();
+        if (response != null) {
+            return response;
+        }
+        Waits.sleep(50);
+        return Answer.json(200, Map.of());
+    }
+
+    private void deliver(Map<?, ?>... messages) {
+        responses.add(Answer.json(200, Map.of("messages", List.of(messages))));
+    }
+
+    private static Map<String, ?> message(String id) {
+        return message(id, HOUR);
+    }
+
+    private static Map<String, ?> message(String id, Duration visibility) {
+        return Map.of("id", id, "receipt", id, "visibilityMillis", visibility.toMillis());
+    }
+
+    private boolean wasSent(String... parts) {
+        return node.calls.stream().anyMatch(call -> Stream.of(parts).allMatch(call.text()::contains));
+    }
+
+    private boolean wasAcknowledged(String id) {
+        return wasSent("\"acks\"", '"' + id + '"')
+                || !node.calls("DELETE /api/v1/queues/jobs/receipts/" + id).isEmpty();
+    }
+
+    private void consume(Consumer<ReceivedMessage> work) throws InterruptedException {
+        try (Prefetcher prefetcher = jobs.prefetch(20)) {
+            while (true) {
+                for (ReceivedMessage message : prefetcher.receive(Duration.ofSeconds(20))) {
+                    work.accept(message);
+                    prefetcher.acknowledge(message);
+                }
+            }
+        }
+    }
+
+    @Test
+    void interruptedConsumerAcknowledgesItsWorkAndReleasesTheRest() {
+        deliver(message("a"), message("b"), message("c"));
+        var seen = new ArrayList<String>();
+        assertThrows(
+                InterruptedException.class,
+                () -> consume(message -> {
+                    seen.add(message.id());
+                    Thread.currentThread().interrupt();
+                }));
+
+        assertEquals(List.of("a"), seen);
+        assertTrue(wasSent("\"max\":21", "\"onePerGroup\":true"));
+        assertTrue(wasAcknowledged("a"));
+        assertTrue(wasSent("releases", "\"b\"", "\"c\""));
+    }
+
+    @Test
+    void acknowledgementIsSentWithoutAnotherReceive() throws InterruptedException {
+        deliver(message("a"), message("b"));
+        try (var prefetcher = jobs.prefetch(1)) {
+            var message = prefetcher.receive(HOUR).get(0);
+            prefetcher.acknowledge(message);
+            eventually(message::isSettled);
+            assertEquals(1, node.calls("/receive").size());
+            assertEquals(List.of(), node.calls("/settle"));
+        }
+    }
+
+    @Test
+    void waitingMessageIsExtended() throws InterruptedException {
+        deliver(message("a"), message("b", Duration.ofMillis(300)));
+        try (var prefetcher = jobs.prefetch(1)) {
+            prefetcher.receive(HOUR);
+            eventually(() -> node.calls("PATCH /api/v1/queues/jobs/receipts/b").size() >= 3);
+        }
+    }
+
+    @Test
+    void batchWithALostMessageIsReleasedAsAWhole() throws InterruptedException {
+        node.on("/receipts/b", call -> Answer.problem(410, "stale-receipt"));
+        onReceive = () -> Waits.sleep(20);
+        deliver(message("a"), message("b", Duration.ofMillis(10)));
+        deliver(message("c"));
+        try (var prefetcher = jobs.prefetch(2, 2)) {
+            assertEquals("c", prefetcher.receive(HOUR).get(0).id());
+        }
+        assertTrue(wasSent("releases", "\"a\"", "\"b\""));
+        assertFalse(wasSent("onePerGroup"));
+    }
+
+    @Test
+    void messageThatArrivesAfterTheStopIsReleased() throws InterruptedException {
+        var stopped = new CountDownLatch(1);
+        onReceive = () -> Waits.await(stopped);
+        deliver(message("a"));
+        try (var prefetcher = jobs.prefetch(5)) {
+            assertEquals(List.of(), prefetcher.receive(Duration.ZERO));
+            prefetcher.stop();
+            stopped.countDown();
+            assertEquals(List.of(), prefetcher.receive(HOUR));
+        }
+        assertTrue(wasSent("releases", "\"a\""));
+    }
+
+    @Test
+    void failedReceiveIsReportedAndRetriedByTheNextCall() throws InterruptedException {
+        responses.add(Answer.problem(404, "queue-unknown"));
+        deliver(message("a"));
+        try (var prefetcher = jobs.prefetch(5)) {
+            assertEquals(
+                    "queue-unknown",
+                    assertThrows(HoldfastException.class, () -> prefetcher.receive(HOUR))
+                            .code());
+            assertEquals("a", prefetcher.receive(HOUR).get(0).id());
+        }
+    }
+
+    @Test
+    void closingTheClientEndsAReceive() {
+        try (var prefetcher = jobs.prefetch(5)) {
+            var receive = Waits.async(() -> assertThrows(IllegalStateException.class, () -> prefetcher.receive(HOUR)));
+            eventually(() -> !node.calls("/receive").isEmpty());
+            holdfast.close();
+            eventually(() -> receive.get().getMessage().contains("closed"));
+        }
+    }
+
+    @Test
+    void invalidSizesAreRejected() {
+        assertThrows(IllegalArgumentException.class, () -> jobs.prefetch(0));
+        assertThrows(IllegalArgumentException.class, () -> jobs.prefetch(1_001));
+        assertThrows(IllegalArgumentException.class, () -> jobs.prefetch(5, 10));
+        assertThrows(IllegalArgumentException.class, () -> jobs.prefetch(500, 101));
+    }
+}
