@@ -7,6 +7,7 @@ import io.holdfast.client.Holdfast;
 import io.holdfast.client.HoldfastLock;
 import io.holdfast.client.Message;
 import io.holdfast.client.MessageQueue;
+import io.holdfast.client.Prefetcher;
 import io.holdfast.client.QueueSettings;
 import io.holdfast.client.ReceivedMessage;
 import io.holdfast.client.SharedCache;
@@ -16,7 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
@@ -28,6 +31,7 @@ final class HoldfastDriver implements Driver {
     private static final Duration WAIT = Duration.ofMillis(QueueClient.WAIT_MILLIS);
 
     private final Holdfast client;
+    private final Map<String, Prefetcher> prefetchers = new HashMap<>();
 
     HoldfastDriver(Settings settings) throws IOException {
         var nodes = Endpoint.withLast(HoldfastRequests.leader(settings.nodes()), settings.nodes());
@@ -54,6 +58,13 @@ final class HoldfastDriver implements Driver {
     @Override
     public QueueClient queue(Endpoint node, String name, int batch) {
         return new Messages(client.queue(name), node, batch);
+    }
+
+    /** The consumers of an instance share one prefetcher, like the threads of a listener. */
+    @Override
+    public QueueClient prefetchingQueue(Endpoint node, String name, int prefetch) {
+        var queue = client.queue(name);
+        return new PrefetchedMessages(queue, node, prefetchers.computeIfAbsent(name, _ -> queue.prefetch(prefetch)));
     }
 
     @Override
@@ -99,7 +110,7 @@ final class HoldfastDriver implements Driver {
         }
     }
 
-    private final class Messages implements QueueClient {
+    private class Messages implements QueueClient {
 
         private final MessageQueue queue;
         private final Endpoint node;
@@ -162,7 +173,7 @@ final class HoldfastDriver implements Driver {
                 return List.of();
             }
             try {
-                held = held.isEmpty() ? queue.receive(batch, WAIT) : queue.acknowledgeAndReceive(held, batch, WAIT);
+                held = acknowledgeAndReceive(held);
             } catch (InterruptedException e) {
                 throw new InterruptedIOException("interrupted while receiving");
             }
@@ -176,7 +187,33 @@ final class HoldfastDriver implements Driver {
             return stamps;
         }
 
+        List<ReceivedMessage> acknowledgeAndReceive(List<ReceivedMessage> done) throws InterruptedException {
+            return queue.acknowledgeAndReceive(done, batch, WAIT);
+        }
+
         @Override
         public void close() {}
+    }
+
+    private final class PrefetchedMessages extends Messages {
+
+        private final Prefetcher prefetcher;
+
+        PrefetchedMessages(MessageQueue queue, Endpoint node, Prefetcher prefetcher) {
+            super(queue, node, 1);
+            this.prefetcher = prefetcher;
+        }
+
+        @Override
+        List<ReceivedMessage> acknowledgeAndReceive(List<ReceivedMessage> done) throws InterruptedException {
+            done.forEach(prefetcher::acknowledge);
+            return prefetcher.receive(WAIT);
+        }
+
+        @Override
+        public void close() {
+            prefetchers.values().remove(prefetcher);
+            prefetcher.close();
+        }
     }
 }

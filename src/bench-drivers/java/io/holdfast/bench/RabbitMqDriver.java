@@ -49,7 +49,13 @@ final class RabbitMqDriver implements Driver {
 
     @Override
     public QueueClient queue(Endpoint node, String name, int batch) throws IOException {
-        return new Messages(connection.createChannel(), name, batch);
+        return new Messages(connection.createChannel(), name, batch, batch);
+    }
+
+    /** Each consumer has its own prefetch count, and acknowledges all that it has received with one frame. */
+    @Override
+    public QueueClient prefetchingQueue(Endpoint node, String name, int prefetch) throws IOException {
+        return new Messages(connection.createChannel(), name, 1, prefetch);
     }
 
     /** Declares a queue at one node, and looks it up at all of them. */
@@ -77,14 +83,16 @@ final class RabbitMqDriver implements Driver {
         private final Channel channel;
         private final String queue;
         private final int batch;
+        private final int prefetch;
         private final BlockingQueue<Delivery> delivered = new LinkedBlockingQueue<>();
         private final List<Delivery> held = new ArrayList<>();
         private boolean consuming;
 
-        Messages(Channel channel, String queue, int batch) throws IOException {
+        Messages(Channel channel, String queue, int batch, int prefetch) throws IOException {
             this.channel = channel;
             this.queue = queue;
             this.batch = batch;
+            this.prefetch = prefetch;
             channel.confirmSelect();
         }
 
@@ -156,7 +164,7 @@ final class RabbitMqDriver implements Driver {
         private void receive() throws IOException {
             if (!consuming) {
                 consuming = true;
-                channel.basicQos(batch);
+                channel.basicQos(prefetch);
                 channel.basicConsume(queue, false, (_, delivery) -> delivered.add(delivery), _ -> {});
             }
             try {

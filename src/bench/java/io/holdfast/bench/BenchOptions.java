@@ -114,8 +114,9 @@ final class BenchOptions {
                                       limits (cost of queue limits that are never reached), tenants (receives
                                       among 100,000 tenants), watchers (one change to 1,000 watchers),
                                       regression (a queue and a cache against --baseline)
-              --parts LIST            with --workload client, any of locks, contended, mix, mix-copies, reads,
-                                      messages, delivery, batches, topics; default: all
+              --parts LIST            with --workload client, any of locks, contended, mix, mix-copies,
+                                      read-mostly, read-mostly-copies, reads,
+                                      messages, prefetch, delivery, batches, topics; default: all
               --instances 1           with --workload client, the numbers of client instances that each system's
                                       threads are spread over, such as 16,1; smaller thread counts are omitted
               --batch 1               messages per request, with --workload queue, backlog, limits or regression

@@ -48,6 +48,11 @@ record ClientLoads(Driver driver, Cluster cluster) {
         return loop(entries(copies, EntryMix.WRITE_PERCENT));
     }
 
+    /** The mix with 1 % writes. */
+    Comparison.Load readMostly(boolean copies) throws IOException {
+        return loop(entries(copies, 1));
+    }
+
     Comparison.Load repeatedReads() throws IOException {
         var reads = entries(true, 0);
         return loop(thread -> {
@@ -63,6 +68,10 @@ record ClientLoads(Driver driver, Cluster cluster) {
 
     Comparison.Load messages(int batch) {
         return Comparison.flow(driver::queue, cluster, batch);
+    }
+
+    Comparison.Load prefetchedMessages(int prefetch) {
+        return Comparison.flow((node, name, _) -> driver.prefetchingQueue(node, name, prefetch), cluster, 1);
     }
 
     Comparison.Load pacedMessages(double perSecond) {

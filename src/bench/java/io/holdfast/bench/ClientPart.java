@@ -18,8 +18,11 @@ enum ClientPart {
     CONTENDED("one contended lock", "grants", 8, 16),
     MIX("cache with 90 % reads", "calls", 3, 64),
     MIX_COPIES("cache with 90 % reads, with client copies", "calls", 8, 64),
+    READ_MOSTLY("cache with 99 % reads", "calls", 12, 64),
+    READ_MOSTLY_COPIES("cache with 99 % reads, with client copies", "calls", 8, 64),
     READS("repeated reads in thousands, with client copies", "k reads", 12, 2),
     MESSAGES("messages one by one", "messages", 2, 1, 16, 64),
+    PREFETCH("messages one by one, with prefetch", "messages", 8, 16, 64),
     DELIVERY("from send to consumer, at half the peer's highest rate", "messages", 8, 64),
     BATCHES("messages by 100", "messages", 8, 16),
     TOPICS("publications to ten subscriptions", "messages", 2, 16, 64);
@@ -89,9 +92,9 @@ enum ClientPart {
 
     private DrivenSystem peer() {
         return switch (this) {
-            case LOCKS, CONTENDED, MIX, MIX_COPIES -> DrivenSystem.ZOOKEEPER;
+            case LOCKS, CONTENDED, MIX, MIX_COPIES, READ_MOSTLY, READ_MOSTLY_COPIES -> DrivenSystem.ZOOKEEPER;
             case READS -> DrivenSystem.HAZELCAST;
-            case MESSAGES, DELIVERY, BATCHES, TOPICS -> DrivenSystem.RABBITMQ;
+            case MESSAGES, PREFETCH, DELIVERY, BATCHES, TOPICS -> DrivenSystem.RABBITMQ;
         };
     }
 
@@ -101,8 +104,11 @@ enum ClientPart {
             case CONTENDED -> loads.locks(true);
             case MIX -> loads.mix(false);
             case MIX_COPIES -> loads.mix(true);
+            case READ_MOSTLY -> loads.readMostly(false);
+            case READ_MOSTLY_COPIES -> loads.readMostly(true);
             case READS -> loads.repeatedReads();
             case MESSAGES -> loads.messages(1);
+            case PREFETCH -> loads.prefetchedMessages(20);
             case DELIVERY -> paced.load(loads);
             case BATCHES -> loads.messages(100);
             case TOPICS -> loads.publications(10);

@@ -62,6 +62,11 @@ interface Driver extends AutoCloseable {
         throw new UnsupportedOperationException("this driver has no queues");
     }
 
+    /** Like {@link #queue}, for single messages, with the given value for the client's prefetch setting. */
+    default QueueClient prefetchingQueue(Endpoint node, String name, int prefetch) throws IOException {
+        throw new UnsupportedOperationException("this driver has no queues");
+    }
+
     /** Checks that the nodes form one cluster, and returns the version that they report. */
     default String probe() throws IOException {
         throw new UnsupportedOperationException("this driver has no probe");

@@ -29,6 +29,11 @@ final class Fleet implements Driver {
         return instance(queueClients++).queue(node, name, batch);
     }
 
+    @Override
+    public QueueClient prefetchingQueue(Endpoint node, String name, int prefetch) throws IOException {
+        return instance(queueClients++).prefetchingQueue(node, name, prefetch);
+    }
+
     private Driver instance(int thread) {
         return instances.get(thread % instances.size());
     }
