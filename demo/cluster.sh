@@ -99,5 +99,7 @@ tour_election() {
   narrate "Three nodes start, which can take a minute, and elect a leader with Raft. Each election begins a new term."
   run_launcher up
   check_eventually "all nodes name the same leader and term" agree_on_leader n1 n2 n3
+  narrate "The leader keeps its role by sending heartbeats. The logs omit them, and report only changes of state.
+$(url n1)/actuator/health shows the last contact with each peer."
   narrate "$LEADER leads in term $LEADER_TERM. Follow the tour in the console: $(url n1)/console/"
 }

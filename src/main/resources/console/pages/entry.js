@@ -8,7 +8,7 @@ import {left, List, text} from '../parts/table.js';
 import {checkSyntax} from './bodies.js';
 import {changedMeanwhile, formatTime, onConflict} from './settings.js';
 
-/** The MESI states of a copy. */
+/** The states of a copy. */
 const COPIES = {S: 'shared: serves local reads', E: 'exclusive: the only copy', M: 'modified: newer than the backing store', I: 'none'};
 
 /** The value that was read last, with its entry and its version. */
@@ -93,7 +93,7 @@ export const entryPage = {
       ${' '}Home node: ${line.home ?? 'none'}.${pending.length > 0 && html` <${Mark} kind="warn">Waiting for ${pending.join(', ')} to acknowledge an invalidation.<//>`}</p>
     ${line.tags?.length > 0 && html`<p class="tags">Tags: ${line.tags.map(tag => html`<span class="tag">${tag}</span>`)}</p>`}
     <${List} title="Copies" get=${`${of}/line`} rows=${line.nodes} id=${one => one.node} none="No node has a copy in memory. The first read creates one." columns=${[
-  text('Node', 'node'), text('State', one => html`<${Mark} kind=${one.readable ? 'good' : 'off'}>${COPIES[one.state] ?? one.state}<//>`),
+  text('Node', 'node'), text('MESI state', one => html`<${Mark} kind=${one.readable ? 'good' : 'off'}>${COPIES[one.state] ?? one.state}<//>`),
   text('Version', one => one.readable && one.version), left('Lease left', one => one.readable && one.leaseMillis),
   text('Clients with a copy', one => one.clients?.join(', '))]} />
     ${hasValue(line.state) && html`<${Panel} title="Value" get=${of}>${loaded(cache, line)

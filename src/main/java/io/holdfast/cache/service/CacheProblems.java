@@ -234,7 +234,7 @@ public final class CacheProblems {
             case EVICTION_FIXED ->
                 Problem.of(
                         EVICTION_FIXED,
-                        cache + " cannot change its eviction to or from none, and an omitted eviction means use;"
+                        cache + " cannot change its eviction to or from none, and eviction defaults to \"use\";"
                                 + " repeat its current eviction, or create another cache");
             case QUOTA -> CatalogQuotas.exhausted(CACHE_LIMIT, "cache");
             case CACHES_MAX ->

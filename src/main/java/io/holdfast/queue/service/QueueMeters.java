@@ -62,7 +62,7 @@ final class QueueMeters {
                         Map.entry("expired", shard -> shard.view().counts().expired()),
                         Map.entry("dead-expired", shard -> shard.view().counts().deadExpired()),
                         Map.entry("buried", shard -> shard.view().counts().buried())));
-        flowGauge("holdfast.queue.runnable", "Messages that are in flight, or could be without rates", Flow::runnable);
+        flowGauge("holdfast.queue.runnable", "Messages in flight or receivable, ignoring rate limits", Flow::runnable);
         flowGauge(
                 "holdfast.queue.throttled.groups",
                 "Message groups that wait only for their rate",

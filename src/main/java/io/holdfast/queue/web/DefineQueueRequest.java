@@ -93,7 +93,7 @@ record DefineQueueRequest(
 
         @Schema(
                 description =
-                        "What a subscription does with a publication that it cannot accept: reject, the default, or skip, the default with a session")
+                        "What a subscription does with a publication that it cannot accept: `reject` or `skip`. Temporary queues default to `skip`, others to `reject`")
         @Nullable
         String whenFull,
 

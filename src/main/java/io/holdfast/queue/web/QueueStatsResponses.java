@@ -162,7 +162,7 @@ final class QueueStatsResponses {
 
             @Schema(
                     description =
-                            "Messages that are in flight, or could be without rates; absent while a shard is unavailable")
+                            "Messages in flight or receivable, ignoring rate limits; absent while a shard is unavailable")
             @Nullable
             Long runnable,
 

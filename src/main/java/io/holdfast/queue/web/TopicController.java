@@ -90,7 +90,7 @@ class TopicController {
     @PostMapping("/batch")
     @Operation(operationId = "publishMessages", summary = "Publish several messages to a topic", description = """
             Takes the formats of a batch of sends, with a `subject` for each message. Each message reaches all \
-            matching queues or none, and has its own status. The copies of a request can have 100 MiB in total.""")
+            matching queues or none, and has its own status. A request can create at most 100 MiB of copies.""")
     @Parameter(
             name = SendOptions.SUBJECT,
             in = ParameterIn.HEADER,

@@ -39,7 +39,7 @@ record CapacityView(
 
             @Schema(
                     description =
-                            "The largest consumer; empty if unknown, or unless the caller is an operator without rules")
+                            "The largest consumer, if known. Shown only to unrestricted operators; otherwise empty")
             String consumer,
 
             String reclaimedBy) {

@@ -23,7 +23,7 @@ final class ApiOrder {
             tag(
                     "Queues",
                     "Work queues: at-least-once delivery, in order within a message group, with fencing receipts"),
-            tag("Caches", "Caches whose entries have versions, freshness, tags and fill leases"),
+            tag("Caches", "Caches with versions, tags and fill leases, kept coherent by a MESI protocol"),
             tag("Topics", "Messages for all matching subscriptions; subscribe and publish under Queues"),
             tag("Schedules", "Recurring messages, each enqueued exactly once"),
             tag("Semaphores", "Counting semaphores with fencing tokens and wait queues"),

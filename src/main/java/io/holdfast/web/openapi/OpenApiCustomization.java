@@ -54,6 +54,8 @@ final class OpenApiCustomization implements OpenApiCustomizer {
             * **Durations** are written `500ms`, `30s`, `2m`, `1h` or ISO-8601 in requests, and are whole milliseconds in \
             responses. Tokens, terms, tickets and versions are strings, because they have 64 bits.
             * **Problems** are `application/problem+json` with a stable `code`.
+            * **Health** is reported by Spring Boot Actuator. `GET /actuator/health` shows the node's Raft groups \
+            and peers, `/readyz` whether it can serve requests, and `/livez` whether its process works.
             * **Examples** are numbered across all operations and can be followed in order; replace sessions, \
             tokens, tickets, ids and receipts by those that you received.""";
 
