@@ -60,9 +60,11 @@ final class DocumentedCommands {
         return reasons;
     }
 
-    /** {@code KubernetesTrial} runs the page on Kubernetes. */
+    /** {@code KubernetesTrial} and {@code CertificateRenewalTest} run their own pages. */
     static boolean runs(ShellExample example) {
-        return !example.page().startsWith("k8s") && NOT_RUN.keySet().stream().noneMatch(example.command()::startsWith);
+        return !example.page().startsWith("k8s")
+                && !example.page().endsWith("certificates.md")
+                && NOT_RUN.keySet().stream().noneMatch(example.command()::startsWith);
     }
 
     /** The examples by page, in reading order. Pages without examples are omitted. */

@@ -29,13 +29,17 @@ record ShellExample(Path page, int line, String command, String output) {
         var lines = Files.readAllLines(page);
         var found = new ArrayList<ShellExample>();
         for (int i = 0; i < lines.size(); i++) {
-            if (lines.get(i).startsWith("```")) {
+            if (lines.get(i).strip().startsWith("```")) {
                 int end = i + 1;
-                while (!lines.get(end).startsWith("```")) {
+                while (!lines.get(end).strip().startsWith("```")) {
                     end++;
                 }
-                var block = lines.subList(i + 1, end);
-                if (FENCE.matcher(lines.get(i)).matches()
+                // A block in a list item is indented like its fence.
+                int indent = lines.get(i).indexOf('`');
+                var block = lines.subList(i + 1, end).stream()
+                        .map(line -> line.substring(Math.min(indent, line.length())))
+                        .toList();
+                if (FENCE.matcher(lines.get(i).strip()).matches()
                         && block.stream().anyMatch(line -> SHELL.matcher(line).matches())) {
                     addBlock(page, i + 2, block, found);
                 }

@@ -15,6 +15,21 @@ class ShellExampleTest {
     private Path directory;
 
     @Test
+    void commandsAreFoundInNumberedSteps() throws IOException {
+        var page = Files.writeString(directory.resolve("page.md"), """
+                1. Check the cluster:
+
+                   ```
+                   $ ./holdfast status
+                   n1 leads
+
+                   ```
+                """);
+
+        assertThat(ShellExample.of(page)).containsExactly(new ShellExample(page, 4, "./holdfast status", "n1 leads"));
+    }
+
+    @Test
     void commandsAreFoundWithTheirOutput() throws IOException {
         var page = Files.writeString(directory.resolve("page.md"), """
                 # A page

@@ -7,20 +7,20 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The code blocks of {@code k8s/README.md}, each identified by its heading and its position below it. */
+/** Consecutive code blocks of {@code k8s/README.md}, identified by their heading and their position below it. */
 public enum Procedure {
-    INSTALL("Holdfast on Kubernetes", 0),
-    OWN_OVERLAY("Holdfast on Kubernetes", 1),
+    INSTALL("Holdfast on Kubernetes", 0, 3),
+    OWN_OVERLAY("Holdfast on Kubernetes", 3),
     HELM_INSTALL("With Helm", 0),
     ZONE_VALUES("Zones and regions", 0),
     DATA_NODE_VALUES("Data nodes", 0),
-    REPLACE_VOLUME("A lost volume", 0),
+    REPLACE_VOLUME("A lost volume", 0, 2),
     EXPAND_CLAIM("A larger volume", 0),
     RESIZE("A larger volume", 1),
     HELM_RESIZE("A larger volume", 2),
     SCALE_UP("More nodes", 0),
     HELM_SCALE_UP("More nodes", 1),
-    RESTART("Restart or upgrade", 0),
+    RESTART("Restart or upgrade", 0, 2),
     REMOVE_NODE("Fewer nodes", 0),
     SCALE_DOWN("Fewer nodes", 1),
     HELM_SCALE_DOWN("Fewer nodes", 2),
@@ -28,7 +28,7 @@ public enum Procedure {
     HELM_UNINSTALL("Uninstalling", 1),
     DELETE_DATA("Uninstalling", 2),
     DELETE_POLICY("Uninstalling", 3),
-    CREATE_SECRETS("Keys and TLS", 0),
+    CREATE_SECRETS("Keys and TLS", 0, 2),
     SECURE("Securing a running cluster", 0),
     HELM_SECURE("Securing a running cluster", 1),
     MONITORING_KEY("Monitoring", 0),
@@ -36,18 +36,28 @@ public enum Procedure {
 
     static final Path PAGE = Path.of("k8s", "README.md");
 
-    private static final Pattern BLOCK = Pattern.compile("(?ms)^```\\w*\\n(.*?)^```");
+    private static final Pattern BLOCK = Pattern.compile("(?ms)^( *)```\\w*\\n(.*?)^\\1```");
 
     private final String heading;
     private final int position;
+    private final int blocks;
 
     Procedure(String heading, int position) {
+        this(heading, position, 1);
+    }
+
+    Procedure(String heading, int position, int blocks) {
         this.heading = heading;
         this.position = position;
+        this.blocks = blocks;
     }
 
     public String text() {
-        return blocksAfter(PAGE, heading).get(position);
+        return String.join("", blocks());
+    }
+
+    List<String> blocks() {
+        return blocksAfter(PAGE, heading).subList(position, position + blocks);
     }
 
     /** The code blocks from a heading to the end of the page. */
@@ -56,7 +66,7 @@ public enum Procedure {
             var text = Files.readString(page);
             return BLOCK.matcher(text.substring(text.indexOf("# " + heading + "\n")))
                     .results()
-                    .map(block -> block.group(1))
+                    .map(block -> block.group(2).indent(-block.group(1).length()))
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -10,7 +10,7 @@ class ProcedureTest {
     /** A new block needs a constant, and a step in {@link KubernetesTrial}. */
     @Test
     void everyCodeBlockOfThePageIsAProcedure() {
-        assertThat(Stream.of(Procedure.values()).map(Procedure::text))
+        assertThat(Stream.of(Procedure.values()).flatMap(procedure -> procedure.blocks().stream()))
                 .containsExactlyElementsOf(Procedure.blocksAfter(Procedure.PAGE, "Holdfast on Kubernetes"));
     }
 }

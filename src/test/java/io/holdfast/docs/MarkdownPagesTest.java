@@ -21,6 +21,8 @@ class MarkdownPagesTest {
     private static final int WORDS_MAX = 3_000;
     private static final String PLACEHOLDER = "/NAME.md";
     private static final Pattern WORD = Pattern.compile("\\S+");
+    private static final Pattern TABLE = Pattern.compile("(?m)(?:^ *\\|.*\\n?)++");
+    private static final Pattern CELL_BORDER = Pattern.compile("(?<!\\\\)\\|");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)");
     private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?!\\w+:)([^)#\\s]*)#?([^)\\s]*)\\)");
     private static final Pattern DOCS_PATH = Pattern.compile("(?<!\\w[/-])\\b(docs/[\\w/-]+\\.\\w+)#?([\\w-]*)");
@@ -88,6 +90,25 @@ class MarkdownPagesTest {
             }
         }
         assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void eachTableRowHasAsManyCellsAsItsHeader() throws IOException {
+        var uneven = new ArrayList<String>();
+        for (var page : pages) {
+            var table = TABLE.matcher(withoutCodeBlocks(page));
+            while (table.find()) {
+                var rows = table.group().lines().toList();
+                rows.stream()
+                        .filter(row -> borders(row) != borders(rows.getFirst()))
+                        .forEach(row -> uneven.add(page + ": " + row));
+            }
+        }
+        assertThat(uneven).isEmpty();
+    }
+
+    private static long borders(String row) {
+        return CELL_BORDER.matcher(row).results().count();
     }
 
     @Test
