@@ -125,8 +125,15 @@ class ConformanceIT {
         }
     }
 
-    @Test
+    @TestFactory
     @Order(3)
+    List<DynamicTest> programsOfTheGuidesPrintWhatThePagesShow() throws IOException {
+        assumeTrue(Scenario.selects("examples") && adapters.equals(Adapter.all()));
+        return new GuidePrograms(cluster).run();
+    }
+
+    @Test
+    @Order(4)
     void clientsShareALockAndAQueueUnderLeaderKillsAndPauses() throws Exception {
         assumeTrue(Scenario.selects("mixed") && adapters.size() > 1);
         new MixedLanguageLoad(cluster).run(adapters);
