@@ -20,8 +20,8 @@ export function sitePath(file: string): string {
   if (file.endsWith(".md") || ASSET.test(file)) {
     return `/${file.replace(/README\.md$/, "index.md")}`;
   }
-  // VitePress ignores hidden directories, and its router ignores paths with the extension of a download.
-  return `/source/${file.replace(/\/$/, "").replaceAll(".", "-")}.md`;
+  // VitePress gives special meaning to leading dots, to extensions and to brackets.
+  return `/source/${file.replace(/\/$/, "").replace(/[^\w/]/g, "-")}.md`;
 }
 
 /**

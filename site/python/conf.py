@@ -1,5 +1,9 @@
 """Sphinx settings for the API reference of the Python client."""
 
+import re
+
+from sphinx.application import Sphinx
+
 project = "Holdfast for Python"
 extensions = ["sphinx.ext.autodoc"]
 default_role = "code"
@@ -16,3 +20,17 @@ html_copy_source = False
 html_show_copyright = False
 html_sidebars = {"**": ["searchfield.html", "localtoc.html"]}
 html_theme_options = {"font_family": "sans-serif", "page_width": "1200px", "sidebar_width": "300px"}
+
+
+def correct_return_type(
+    app: Sphinx, kind: str, name: str, member: object, options: object, signature: str | None, returns: str | None
+) -> tuple[str | None, str] | None:
+    """Blocking methods copy the annotations of their asyncio counterparts, but return the blocking types."""
+    if not returns or ".Async" in name:
+        return None
+    returns = re.sub(r"AsyncGenerator\[(.+), None]", r"Iterator[\1]", returns)
+    return signature, re.sub(r"(\._\w+)?\.Async", ".", returns)
+
+
+def setup(app: Sphinx) -> None:
+    app.connect("autodoc-process-signature", correct_return_type)
