@@ -184,7 +184,7 @@ async def perform(c: Json) -> Json:
             each = c | {"call": c["each"]}
             return {"count": len(await asyncio.gather(*(perform(each) for _ in range(c["count"]))))}
         case "consume":
-            options = pick(c, "concurrency") | {"handler_timeout": c.get("handlerTimeout")}
+            options = pick(c, "concurrency", "prefetch") | {"handler_timeout": c.get("handlerTimeout")}
             handles[c["id"]] = await call(client.queue(name).worker, callback(handle), **options)
         case "serve":
             consume = functools.partial(client.queue(name).consume, callback(handle))

@@ -8,7 +8,9 @@ type Texts = "id" | "call" | "name" | "of" | "key" | "member" | "value" | "task"
 
 interface Call
   extends Record<Texts, string>,
-    Partial<Record<"wait" | "lease" | "ttl" | "timeout" | "permits" | "concurrency" | "handlerTimeout", number>>,
+    Partial<
+      Record<"wait" | "lease" | "ttl" | "timeout" | "permits" | "concurrency" | "prefetch" | "handlerTimeout", number>
+    >,
     Partial<
       Record<
         "kind" | "type" | "base64" | "group" | "guard" | "prefix" | "throw" | "ifVersion" | "native" | "each",
@@ -113,9 +115,11 @@ function operations(c: Call, signal: AbortSignal): Record<string, () => unknown>
     }),
     consume: async () =>
       keep(
-        await client
-          .queue(name)
-          .consume(handle, { concurrency: c.concurrency, handlerTimeout: millis(c.handlerTimeout) }),
+        await client.queue(name).consume(handle, {
+          concurrency: c.concurrency,
+          prefetch: c.prefetch,
+          handlerTimeout: millis(c.handlerTimeout),
+        }),
       ),
     serve: async () => {
       const terminated = once(process, "SIGTERM");

@@ -10,6 +10,8 @@ import { members, segment } from "./values.js";
 import { Visibility } from "./visibility.js";
 import { onAbort, Scope } from "./waiting.js";
 
+export const BATCH_MAX = 100;
+
 export interface MessageRow {
   id: string;
   receipt: string;
@@ -62,34 +64,34 @@ export type Handler<T = unknown> = (message: Message<T>) => unknown;
 /** Runs the handler for one message, and keeps the message hidden meanwhile. */
 export class Delivery {
   readonly #work = new AbortController();
-  readonly #visibility: Visibility;
+  readonly visibility: Visibility;
   #state: "active" | "cancelled" | "timedOut" | "handled" = "active";
 
   /** @param requested when the receive was first sent */
   constructor(
     private readonly context: Context,
-    private readonly queue: string,
+    readonly queue: string,
     readonly row: MessageRow,
     requested: number,
   ) {
     if (row.bodyEncoding !== "base64")
       throw new HoldfastError("the node does not return exact bodies; upgrade it", "not-supported");
     const onLoss = (reason: unknown) => this.cancel("cannot be kept hidden", reason);
-    this.#visibility = new Visibility(context.transport, this.#path(), row.visibilityMillis, requested, onLoss);
+    this.visibility = new Visibility(context.transport, this.#path(), row.visibilityMillis, requested, onLoss);
   }
 
   /** Returns true if the message is to be acknowledged, and otherwise settles it. */
   async process(handler: Handler, timeout: number, stopping: AbortSignal): Promise<boolean> {
-    if (!stopping.aborted) {
-      await this.#visibility.start();
+    if (!stopping.aborted && this.#state === "active") {
+      await this.visibility.start();
       await nextTurn();
-      this.#visibility.check();
+      this.visibility.check();
     }
     if (stopping.aborted) this.#state = "cancelled";
     const failure = this.#state === "active" ? await this.#run(handler, timeout) : undefined;
     const state = this.#state;
     this.#state = "handled";
-    this.#visibility.stop();
+    this.visibility.stop();
     // A cancelled handler may have returned early.
     if (state === "cancelled") await this.settle("release");
     else if (state === "timedOut") await this.settle("fail", { reason: "the handler exceeded handlerTimeout" });
@@ -105,10 +107,16 @@ export class Delivery {
     this.#work.abort(reason);
   }
 
+  /** Keeps the handler from starting, because the delivery has ended while it waited. */
+  skip(): void {
+    this.#state = "cancelled";
+    this.#warn("is skipped, because its delivery has ended", undefined);
+  }
+
   async #run(handler: Handler, timeout: number): Promise<{ error: unknown } | undefined> {
     const limit = timeout < Infinity ? new Scope(timeout) : undefined;
     onAbort(limit?.signal, () => {
-      this.#visibility.stop();
+      this.visibility.stop();
       this.cancel("has exceeded handlerTimeout", limit?.signal.reason, "timedOut");
     });
     try {

@@ -1,5 +1,5 @@
 import type { Content } from "./content.js";
-import type { Handler } from "./delivery.js";
+import { BATCH_MAX, type Handler } from "./delivery.js";
 import {
   batchItem,
   Destination,
@@ -14,7 +14,7 @@ import { type QueueConsumer, queueConsumer, type ScheduleStatus, scheduleStatus 
 import type { Request } from "./transport.js";
 import { type Duration, known, members, type Patch, requireOptions, segment, textOf } from "./values.js";
 import { type Abortable, pause, RETRY_MILLIS } from "./waiting.js";
-import { BATCH_MAX, Worker, type WorkerOptions } from "./worker.js";
+import { Worker, type WorkerOptions } from "./worker.js";
 
 const BATCH_BYTES = 512 * 1024;
 /** How long a node purges before it responds. */

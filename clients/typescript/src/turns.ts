@@ -23,7 +23,12 @@ function startHandler(): void {
     turnStart = now();
     setImmediate(endTurn, turnStart);
   }
-  if (now() - turnStart <= TURN_MILLIS) waiters.shift()?.();
+  if (!isTurnUsedUp()) waiters.shift()?.();
+}
+
+/** Returns whether handlers have blocked the current turn of the event loop. */
+export function isTurnUsedUp(): boolean {
+  return turnStart !== undefined && now() - turnStart > TURN_MILLIS;
 }
 
 async function endTurn(start: number): Promise<void> {

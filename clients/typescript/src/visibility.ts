@@ -27,7 +27,7 @@ export class Visibility {
 
   /** Resolves when a handler may start. After a long poll, the delivery's age is unknown until it is extended. */
   async start(): Promise<void> {
-    if (this.#untilDue() > 0) this.#schedule();
+    if (this.untilDue() > 0) this.#schedule();
     else await this.#extend(Math.max(this.timeout, FIRST_EXTENSION_MILLIS));
   }
 
@@ -42,7 +42,13 @@ export class Visibility {
     this.#extension?.abort();
   }
 
-  #untilDue(): number {
+  /** Records an extension that was part of a batch. */
+  confirm(sent: number): void {
+    this.confirmed = Math.max(this.confirmed, sent);
+  }
+
+  /** Returns the time until the next extension is due. */
+  untilDue(): number {
     return this.confirmed + this.timeout / 3 - now();
   }
 
@@ -53,7 +59,7 @@ export class Visibility {
   /** The timer does not keep the process alive for a handler that can never end. */
   #schedule(): void {
     if (this.#stopped) return;
-    this.#timer = setTimeout(() => void this.#extend(this.#remaining()), Math.max(1, this.#untilDue())).unref();
+    this.#timer = setTimeout(() => void this.#extend(this.#remaining()), Math.max(1, this.untilDue())).unref();
   }
 
   async #extend(limit: number, overdue = false): Promise<void> {

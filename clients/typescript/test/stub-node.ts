@@ -70,9 +70,10 @@ export class StubNode implements AsyncDisposable {
     if (line.includes("/events")) return never();
     if (line.includes("/batch")) return { messages: [{ status: 201, id: "0-1" }] };
     if (!/receive|settle/.test(line)) return { id: "0-1", token: "1", term: "1" };
-    const { acks = [], receive, max = receive?.max ?? 0 } = JSON.parse(body);
+    const { acks = [], releases = [], extends: extensions = [], receive, max = receive?.max ?? 0 } = JSON.parse(body);
     this.acks.push(...acks);
     if (!this.#ready.length) await sleep(50);
-    return { outcomes: acks.map(() => ({ outcome: "done" })), messages: this.#ready.splice(0, max) };
+    const outcomes = [...acks, ...releases, ...extensions].map(() => ({ outcome: "done" }));
+    return { outcomes, messages: this.#ready.splice(0, max) };
   }
 }

@@ -186,24 +186,41 @@ class Queue(_Wrapper[AsyncQueue]):
         return block(self._inner._send_items(items, guard))
 
     def worker(
-        self, handler: Callable[[Message], object], *, concurrency: int = 1, handler_timeout: Duration | None = None
+        self,
+        handler: Callable[[Message], object],
+        *,
+        concurrency: int = 1,
+        prefetch: int = 0,
+        handler_timeout: Duration | None = None,
     ) -> Worker:
-        """Handles messages on daemon threads. Each is acknowledged if the handler returns, and fails if it raises."""
+        """Handles messages on daemon threads. Each is acknowledged if the handler returns, and fails if it raises.
+
+        Up to `prefetch` further messages are received in advance, and wait for a free handler.
+        """
         run: ThreadCallback[Message] = ThreadCallback(handler)
-        return Worker(_run(lambda: self._inner.worker(run, concurrency=concurrency, handler_timeout=handler_timeout)))
+        return Worker(
+            _run(
+                lambda: self._inner.worker(
+                    run, concurrency=concurrency, prefetch=prefetch, handler_timeout=handler_timeout
+                )
+            )
+        )
 
     def consume(
         self,
         handler: Callable[[Message], object],
         *,
         concurrency: int = 1,
+        prefetch: int = 0,
         handler_timeout: Duration | None = None,
         shutdown_timeout: Duration | None = None,
     ) -> None:
         """Runs a worker until SIGTERM, Ctrl-C or the closing of the client, and lets its handlers finish."""
         timeout = seconds_or_unlimited("shutdown_timeout", shutdown_timeout)
         with sigterm_event() as stop:
-            worker = self.worker(handler, concurrency=concurrency, handler_timeout=handler_timeout)._inner
+            worker = self.worker(
+                handler, concurrency=concurrency, prefetch=prefetch, handler_timeout=handler_timeout
+            )._inner
             try:
                 block(run_until(worker, stop))
             finally:
@@ -238,6 +255,7 @@ class Topic(_Wrapper[AsyncTopic]):
         *,
         match: str | Sequence[str] = "#",
         concurrency: int = 1,
+        prefetch: int = 0,
         handler_timeout: Duration | None = None,
         on_gap: Callable[[], object] | None = None,
     ) -> Worker:
@@ -246,7 +264,12 @@ class Topic(_Wrapper[AsyncTopic]):
         return Worker(
             _run(
                 lambda: self._inner.subscribe(
-                    run, match=match, concurrency=concurrency, handler_timeout=handler_timeout, on_gap=on_gap
+                    run,
+                    match=match,
+                    concurrency=concurrency,
+                    prefetch=prefetch,
+                    handler_timeout=handler_timeout,
+                    on_gap=on_gap,
                 )
             )
         )

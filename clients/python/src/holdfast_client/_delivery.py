@@ -1,4 +1,4 @@
-"""A delivery of a message, and the extensions that keep it hidden for as long as its handler runs."""
+"""A delivery of a message, and the extensions that keep it hidden until its handler has ended."""
 
 import asyncio
 import base64
@@ -162,7 +162,8 @@ class Delivery:
 
     def _interrupt(self, reason: str) -> None:
         self._verified.set()
-        log.warning("cancelled the handler of %s, because %s", self, reason)
+        action = "cancelled the handler of" if self._started < math.inf else "skipped"
+        log.warning("%s %s, because %s", action, self, reason)
         if self._handling:
             self._handling.cancel()
 

@@ -183,24 +183,32 @@ class AsyncQueue(_Destination):
         return [str(result) for result in results]
 
     def worker(
-        self, handler: AsyncHandler, *, concurrency: int = 1, handler_timeout: Duration | None = None
+        self, handler: AsyncHandler, *, concurrency: int = 1, prefetch: int = 0, handler_timeout: Duration | None = None
     ) -> Opening[AsyncWorker]:
-        """Handles messages in the background. Each is acknowledged if the handler returns, and fails if it raises."""
+        """Handles messages in the background. Each is acknowledged if the handler returns, and fails if it raises.
+
+        Up to `prefetch` further messages are received in advance, and wait for a free handler.
+        """
         source = Source(self._name, self._path)
-        return Opening(start_worker(self._context, source, on_current_loop(handler), concurrency, handler_timeout))
+        return Opening(
+            start_worker(self._context, source, on_current_loop(handler), concurrency, prefetch, handler_timeout)
+        )
 
     async def consume(
         self,
         handler: AsyncHandler,
         *,
         concurrency: int = 1,
+        prefetch: int = 0,
         handler_timeout: Duration | None = None,
         shutdown_timeout: Duration | None = None,
     ) -> None:
         """Runs a worker until SIGTERM, cancellation or the closing of the client, and lets its handlers finish."""
         timeout = seconds_or_unlimited("shutdown_timeout", shutdown_timeout)
         with sigterm_event(None if in_main_task() else asyncio.get_running_loop()) as stop:
-            worker = await self.worker(handler, concurrency=concurrency, handler_timeout=handler_timeout)
+            worker = await self.worker(
+                handler, concurrency=concurrency, prefetch=prefetch, handler_timeout=handler_timeout
+            )
             try:
                 await run_until(worker, stop)
             finally:
@@ -363,13 +371,16 @@ class AsyncTopic(_Destination):
         *,
         match: str | Sequence[str] = "#",
         concurrency: int = 1,
+        prefetch: int = 0,
         handler_timeout: Duration | None = None,
         on_gap: Callable[[], object] | None = None,
     ) -> Opening[AsyncWorker]:
         """Starts a worker on a temporary queue. If the queue is lost, subscribes again and calls `on_gap`."""
         settings = {"topic": self._name, "match": [match] if isinstance(match, str) else list(match)}
         source = _TemporaryQueue(self._context, self._name, settings, as_listener(on_gap) if on_gap else None)
-        return Opening(start_worker(self._context, source, on_current_loop(handler), concurrency, handler_timeout))
+        return Opening(
+            start_worker(self._context, source, on_current_loop(handler), concurrency, prefetch, handler_timeout)
+        )
 
 
 class _TemporaryQueue(Source):

@@ -1,4 +1,5 @@
 import asyncio
+from collections import deque
 from collections.abc import Iterator
 from contextlib import contextmanager
 from time import monotonic
@@ -18,6 +19,8 @@ _POLL_SECONDS = 2
 _LINGER_SECONDS = 0.002
 """How long an acknowledgement waits for those of other running handlers."""
 
+_PREFETCH_MAX = 1000
+
 
 class Source:
     """The queue that a worker consumes."""
@@ -36,12 +39,25 @@ class Source:
 
 
 class AsyncWorker(Activity):
-    """Receives one message for each free handler. A request carries the acknowledgements that freed them."""
+    """Holds up to `concurrency + prefetch` messages. A receive carries the acknowledgements that made room for it.
+
+    It holds at most one message of an ordered group, so neither a failure nor a release can reorder the group.
+    """
 
     def __init__(
-        self, context: Context, source: Source, handler: Callback[Message], concurrency: int, timeout: Duration | None
+        self,
+        context: Context,
+        source: Source,
+        handler: Callback[Message],
+        concurrency: int,
+        prefetch: int,
+        timeout: Duration | None,
     ) -> None:
-        self._free = positive_int("concurrency", concurrency)
+        self._idle_handlers = positive_int("concurrency", concurrency)
+        if isinstance(prefetch, bool) or not isinstance(prefetch, int) or not 0 <= prefetch <= _PREFETCH_MAX:
+            raise ValueError(f"prefetch must be an integer from 0 to {_PREFETCH_MAX}, but is {prefetch!r}")
+        self._free = concurrency + prefetch
+        self._refill_size = min(self._free / 2, BATCH_MAX)
         self._timeout = seconds_or_unlimited("handler_timeout", timeout)
         if not self._timeout:
             raise ValueError("handler_timeout must be positive, or None for no limit")
@@ -49,6 +65,7 @@ class AsyncWorker(Activity):
         self._source, self._handler = source, handler
         self._extender = VisibilityExtender(self._process.transport)
         self._requests = 0
+        self._prefetched: deque[Delivery] = deque()
         self._running: set[Delivery] = set()
         self._done: list[Delivery] = []
         self._route = Route()
@@ -63,6 +80,8 @@ class AsyncWorker(Activity):
         if self._linger:
             self._linger.cancel()
             self._linger = None
+        if not self._receiving and not self._requests:  # a pending poll would receive the messages again
+            self._release_prefetched()
         while self._done or (self._free and not self._requests and self._receiving):
             self._begin_exchange(first=False)
 
@@ -74,21 +93,24 @@ class AsyncWorker(Activity):
         return spawn(self._exchange(done, count, first))
 
     async def _exchange(self, done: list[Delivery], count: int, first: bool) -> None:
+        refill = bool(done and self._prefetched)
         try:
             # A receive within a settlement prefers one shard, and could starve the others.
             if done and (not count or monotonic() >= self._plain_receive_due):
                 await self._send(done, None, 0)
             if count:
                 await self._source.prepare()
-                wait = 0 if first else _POLL_SECONDS
+                # Otherwise, each prefetched message could leave a poll behind when the queue is empty.
+                wait = 0 if first or refill else _POLL_SECONDS
                 queue, requested = self._source.path, monotonic()
                 consumer = self._context.consumer_name()
                 receive = {"max": count, "wait": f"{wait}s", "onePerGroup": True, "consumer": consumer}
                 for row in await self._send(done, receive, wait):
                     delivery = Delivery(self._context, queue, row, requested)
                     count -= 1
-                    self._running.add(delivery)
-                    spawn(self._process_message(delivery))
+                    self._extender.add(delivery)
+                    self._prefetched.append(delivery)
+                    self._start_handler()
         except Exception as error:
             code = error.code if isinstance(error, HoldfastError) else ""
             if first and code not in ("queue-paused", "too-many-in-flight"):
@@ -125,8 +147,13 @@ class AsyncWorker(Activity):
         await delivery.settle("ack")
         self._running.discard(delivery)
 
+    def _start_handler(self) -> None:
+        if self._prefetched and self._idle_handlers and self._receiving:
+            self._idle_handlers -= 1
+            self._running.add(delivery := self._prefetched.popleft())
+            spawn(self._process_message(delivery))
+
     async def _process_message(self, delivery: Delivery) -> None:
-        self._extender.add(delivery)
         if not (self._receiving and await delivery.verify() and self._receiving):
             await delivery.settle("release")
         elif await delivery.process(self._handler, self._scope(delivery.message), self._timeout):
@@ -134,7 +161,9 @@ class AsyncWorker(Activity):
         self._extender.remove(delivery)
         self._running.discard(delivery)
         self._free += 1
-        if not self._running:
+        self._idle_handlers += 1
+        self._start_handler()
+        if not self._running or (self._prefetched and len(self._done) >= self._refill_size):
             self._dispatch()
         elif not self._linger:
             self._linger = private_loop().call_later(_LINGER_SECONDS, self._dispatch)
@@ -144,8 +173,30 @@ class AsyncWorker(Activity):
         with self._invoking(), consumer_span(self._source.name, message.id, message.attributes):
             yield
 
+    def _release_prefetched(self) -> None:
+        while self._prefetched:
+            self._requests += 1
+            spawn(self._release([self._prefetched.popleft() for _ in range(min(len(self._prefetched), BATCH_MAX))]))
+
+    async def _release(self, batch: list[Delivery]) -> None:
+        for delivery in batch:
+            self._extender.remove(delivery)
+        body = {"releases": [{"receipt": delivery.receipt} for delivery in batch]}
+        request = Request("POST", f"{self._source.path}/settle", body, lane=Lane.FOLLOW_UP, outlives_client=True)
+        try:
+            results = zip(batch, (await self._context.json(request))["outcomes"], strict=True)
+            rest = [delivery for delivery, result in results if result["outcome"] in ("unavailable", "unknown")]
+            await asyncio.gather(*(delivery.settle("release") for delivery in rest))
+        except HoldfastError as error:
+            log.warning("cannot release %d messages of %s: %s", len(batch), self._source.path, error)
+        finally:
+            self._requests -= 1
+            self._dispatch()
+
     async def _stop(self) -> None:
+        self._dispatch()
         await self._drain(0)
+        self._release_prefetched()
         for delivery in self._running:
             delivery.cancel("the time to close has run out")
         await self._drain(FAREWELL_SECONDS)
@@ -159,10 +210,15 @@ class AsyncWorker(Activity):
 
 @on_private_loop
 async def start_worker(
-    context: Context, source: Source, handler: Callback[Message], concurrency: int, timeout: Duration | None
+    context: Context,
+    source: Source,
+    handler: Callback[Message],
+    concurrency: int,
+    prefetch: int,
+    timeout: Duration | None,
 ) -> AsyncWorker:
     """Returns after the first receive, so that the caller learns of a wrong address, key or queue."""
-    worker = AsyncWorker(context, source, handler, concurrency, timeout)
+    worker = AsyncWorker(context, source, handler, concurrency, prefetch, timeout)
     try:
         await asyncio.shield(worker._begin_exchange(first=True))
     except asyncio.CancelledError:
