@@ -1,4 +1,4 @@
-// Fills a new queue, drains it, and prints the messages per second: worker.mjs CLIENT NODES CONCURRENCY COUNT
+// Fills a new queue, drains it, and prints the messages per second: worker.mjs CLIENT NODES CONCURRENCY PREFETCH COUNT
 
 import { randomUUID } from "node:crypto";
 import { EventEmitter, once } from "node:events";
@@ -6,7 +6,7 @@ import amqp from "amqplib";
 import { Holdfast } from "../../clients/typescript/dist/index.js";
 
 const nodes = process.argv[3].split(",");
-const [concurrency, count] = process.argv.slice(4).map(Number);
+const [concurrency, prefetch, count] = process.argv.slice(4).map(Number);
 const warmup = Math.floor(count / 5);
 const name = randomUUID();
 const body = Buffer.alloc(100);
@@ -27,7 +27,7 @@ async function typescript() {
   const queue = holdfast.queue(name);
   await queue.create();
   await queue.sendAll(Array(count).fill({ body }));
-  await queue.consume(handle, { concurrency });
+  await queue.consume(handle, { concurrency, prefetch });
   await finished;
   await holdfast.close();
 }
@@ -38,7 +38,7 @@ async function amqplib() {
   await channel.assertQueue(name, { arguments: { "x-queue-type": "quorum" } });
   for (let sent = 0; sent < count; sent++) channel.sendToQueue(name, body, { persistent: true });
   await channel.waitForConfirms();
-  await channel.prefetch(concurrency);
+  await channel.prefetch(concurrency + prefetch);
   await channel.consume(name, (message) => {
     handle();
     channel.ack(message);

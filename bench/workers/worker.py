@@ -1,4 +1,4 @@
-"""Fills a new queue, drains it, and prints the messages per second: worker.py CLIENT NODES CONCURRENCY COUNT."""
+"""Fills and drains a queue, and prints the messages per second: worker.py CLIENT NODES CONCURRENCY PREFETCH COUNT."""
 
 import asyncio
 import itertools
@@ -10,7 +10,8 @@ import uuid
 import pika
 from holdfast_client import AsyncHoldfast, Holdfast
 
-CLIENT, NODES, CONCURRENCY, COUNT = sys.argv[1], sys.argv[2].split(","), int(sys.argv[3]), int(sys.argv[4])
+CLIENT, NODES = sys.argv[1], sys.argv[2].split(",")
+CONCURRENCY, PREFETCH, COUNT = map(int, sys.argv[3:])
 URLS = [f"http://{node}" for node in NODES]
 QUEUE, BODY = uuid.uuid4().hex, bytes(100)
 WARMUP = COUNT // 5
@@ -31,7 +32,7 @@ def drain_blocking():
         queue = holdfast.queue(QUEUE)
         queue.create()
         queue.send_all([BODY] * COUNT)
-        queue.worker(handle, concurrency=CONCURRENCY)
+        queue.worker(handle, concurrency=CONCURRENCY, prefetch=PREFETCH)
         finished.wait()
 
 
@@ -43,7 +44,7 @@ async def drain_asyncio():
         queue = holdfast.queue(QUEUE)
         await queue.create()
         await queue.send_all([BODY] * COUNT)
-        await queue.worker(handle_async, concurrency=CONCURRENCY)
+        await queue.worker(handle_async, concurrency=CONCURRENCY, prefetch=PREFETCH)
         await asyncio.to_thread(finished.wait)
 
 
@@ -55,7 +56,7 @@ def drain_pika():
             channel.basic_publish("", QUEUE, BODY, pika.BasicProperties(delivery_mode=2))
         while channel.queue_declare(QUEUE, passive=True).method.message_count < COUNT:
             connection.sleep(0.1)
-        channel.basic_qos(prefetch_count=CONCURRENCY)
+        channel.basic_qos(prefetch_count=CONCURRENCY + PREFETCH)
         for delivery, _, body in itertools.islice(channel.consume(QUEUE), COUNT):
             handle(body)
             channel.basic_ack(delivery.delivery_tag)

@@ -18,6 +18,8 @@ record WorkerBench(BenchOptions options, PrintStream out) {
     private static final String PYTHON = "target/tools/python/bin/python bench/workers/worker.py";
     private static final String NODE = "node bench/workers/worker.mjs";
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    /** Further unacknowledged messages, beyond the concurrency. RabbitMQ's prefetch count is the sum of both. */
+    private static final List<Integer> PREFETCHES = List.of(0, 200);
 
     private record Client(String name, String program, Cluster cluster) {}
 
@@ -39,9 +41,11 @@ record WorkerBench(BenchOptions options, PrintStream out) {
                 clients.add(new Client("amqplib", NODE, cluster));
                 clients.add(new Client("pika", PYTHON, cluster));
             }
-            out.println("| client | concurrency | messages per second |\n|---|---|---|");
+            out.println("| client | concurrency | prefetch | messages per second |\n|---|---|---|---|");
             for (int concurrency : options.clients()) {
-                compare(clients, concurrency);
+                for (int prefetch : PREFETCHES) {
+                    compare(clients, concurrency, prefetch);
+                }
             }
             return !clients.isEmpty();
         }
@@ -64,19 +68,19 @@ record WorkerBench(BenchOptions options, PrintStream out) {
     private void burnIn(Client client) throws IOException, InterruptedException {
         long end = System.nanoTime() + options.burnIn().toNanos();
         while (System.nanoTime() - end < 0) {
-            out.printf(
-                    Locale.ROOT,
-                    "  ... burn-in: %,.0f per second%n",
-                    rate(client, options.clients().getFirst()));
+            for (int prefetch : PREFETCHES) {
+                double rate = rate(client, options.clients().getFirst(), prefetch);
+                out.printf(Locale.ROOT, "  ... burn-in with prefetch %d: %,.0f per second%n", prefetch, rate);
+            }
         }
     }
 
     /** Prints the median and the range of each client's rounds. */
-    private void compare(List<Client> clients, int concurrency) throws IOException, InterruptedException {
+    private void compare(List<Client> clients, int concurrency, int prefetch) throws IOException, InterruptedException {
         var rates = new LinkedHashMap<String, List<Double>>();
         for (int round = 0; round < options.rounds(); round++) {
             for (var client : round % 2 == 0 ? clients : clients.reversed()) {
-                rates.computeIfAbsent(client.name(), _ -> new ArrayList<>()).add(rate(client, concurrency));
+                rates.computeIfAbsent(client.name(), _ -> new ArrayList<>()).add(rate(client, concurrency, prefetch));
             }
         }
         rates.forEach((name, all) -> {
@@ -84,20 +88,21 @@ record WorkerBench(BenchOptions options, PrintStream out) {
             double median = (all.get(all.size() / 2) + all.get((all.size() - 1) / 2)) / 2;
             out.printf(
                     Locale.ROOT,
-                    "| %s | %d | %,.0f (%,.0f-%,.0f) |%n",
+                    "| %s | %d | %d | %,.0f (%,.0f-%,.0f) |%n",
                     name,
                     concurrency,
+                    prefetch,
                     median,
                     all.getFirst(),
                     all.getLast());
         });
     }
 
-    private double rate(Client client, int concurrency) throws IOException, InterruptedException {
+    private double rate(Client client, int concurrency, int prefetch) throws IOException, InterruptedException {
         var nodes =
                 client.cluster().endpoints().stream().map(Endpoint::authority).collect(Collectors.joining(","));
-        return Double.parseDouble(execute(
-                "%s %s %s %s %s".formatted(client.program(), client.name(), nodes, concurrency, options.messages())));
+        return Double.parseDouble(execute("%s %s %s %s %s %s"
+                .formatted(client.program(), client.name(), nodes, concurrency, prefetch, options.messages())));
     }
 
     /** Returns the output, which must fit into a pipe. */

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class ConformanceFilesTest {
 
-    private static final int RULES = 24;
+    private static final int RULES = 25;
 
     @Test
     void everyRuleHasAScenarioAndAnEditThatBreaksIt() throws IOException {
