@@ -41,6 +41,14 @@ export default defineConfig({
     ],
     sidebar: sidebar(),
     outline: [2, 3],
-    search: { provider: "local" },
+    search: {
+      provider: "local",
+      options: {
+        miniSearch: {
+          // Most readers are looking for how to use a feature.
+          searchOptions: { boostDocument: (id: string) => (/\/internals\/|CHANGELOG/.test(id) ? 0.4 : 1) },
+        },
+      },
+    },
   },
 });

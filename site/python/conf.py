@@ -1,7 +1,10 @@
 """Sphinx settings for the API reference of the Python client."""
 
+import builtins
 import re
 
+from docutils.nodes import document
+from sphinx.addnodes import pending_xref
 from sphinx.application import Sphinx
 
 project = "Holdfast for Python"
@@ -16,6 +19,7 @@ autodoc_default_options = {
     "inherited-members": "BaseException, dict, object, tuple",
 }
 html_title = project
+html_static_path = ["static"]
 html_copy_source = False
 html_show_copyright = False
 html_sidebars = {"**": ["searchfield.html", "localtoc.html"]}
@@ -29,8 +33,17 @@ def correct_return_type(
     if not returns or ".Async" in name:
         return None
     returns = re.sub(r"AsyncGenerator\[(.+), None]", r"Iterator[\1]", returns)
+    returns = re.sub(r"\S*Opening\[(.+)]", r"\1", returns)
     return signature, re.sub(r"(\._\w+)?\.Async", ".", returns)
 
 
+def unlink_builtins(app: Sphinx, page: document) -> None:
+    """Keeps a type such as `bytes` from linking to an attribute of the same name."""
+    for link in list(page.findall(pending_xref)):
+        if hasattr(builtins, link["reftarget"]):
+            link.replace_self(link.children)
+
+
 def setup(app: Sphinx) -> None:
+    app.connect("doctree-read", unlink_builtins)
     app.connect("autodoc-process-signature", correct_return_type)
