@@ -34,9 +34,11 @@ final class ApiKeyAuthenticator implements TokenAuthenticator {
     private record CachedKey(@Nullable ApiKeyView key, long atNanos) {}
 
     private final CoordinationGroup coordinationGroup;
+    private final BootstrapKey bootstrapKey;
     private final Map<ApiKeyId, CachedKey> cache = new ConcurrentHashMap<>();
 
-    ApiKeyAuthenticator(CoordinationGroup coordinationGroup) {
+    ApiKeyAuthenticator(CoordinationGroup coordinationGroup, BootstrapKey bootstrapKey) {
+        this.bootstrapKey = bootstrapKey;
         this.coordinationGroup = coordinationGroup;
     }
 
@@ -63,6 +65,9 @@ final class ApiKeyAuthenticator implements TokenAuthenticator {
                 (keys, clusterNow) -> alive(keys.find(id), clusterNow);
         var key = coordinationGroup.readLocal(KEYS, lookup);
         if (key == null) {
+            key = coordinationGroup.read(KEYS, lookup);
+        }
+        if (key == null && bootstrapKey.awaitCreation(id)) {
             key = coordinationGroup.read(KEYS, lookup);
         }
         if (cache.size() > ApiKeyLimits.KEYS_MAX) {

@@ -1,5 +1,7 @@
 package io.holdfast.apikey.web;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CountDownLatch;
 import static io.holdfast.apikey.ApiKeyPrimitive.KEYS;
 
 import io.holdfast.apikey.ApiKeyCommand;
@@ -40,6 +42,7 @@ final class BootstrapKey implements SmartLifecycle {
 
     private static final Duration TICK = Duration.ofMillis(250);
     private static final Duration IDLE_TICK = Duration.ofSeconds(5);
+    private static final Duration CREATION_TIMEOUT = Duration.ofSeconds(5);
     private static final Logger LOG = LoggerFactory.getLogger(BootstrapKey.class);
 
     private final CoordinationGroup coordinationGroup;
@@ -48,6 +51,7 @@ final class BootstrapKey implements SmartLifecycle {
     private final boolean required;
     private final @Nullable ApiKeyId lost;
     private final UsedAdminKeys used;
+    private final CountDownLatch firstSettled = new CountDownLatch(1);
     private final PeriodicTask task =
             PeriodicTask.selfPaced("first-key", IDLE_TICK, () -> ensureKey() ? IDLE_TICK : TICK);
 
@@ -92,10 +96,33 @@ final class BootstrapKey implements SmartLifecycle {
             if (!isSettled || !coordinationGroup.readLocal(KEYS, (all, _) -> all.hasAdmin())) {
                 isSettled = reconcile();
             }
+            if (isSettled) {
+                firstSettled.countDown();
+            }
             return isSettled;
         } catch (ClusterException _) {
             return false;
         }
+    }
+
+    /**
+     * Waits until the leader has had the opportunity to create this key, if it is the configured one. A new cluster
+     * accepts requests slightly earlier, and clients do not retry a request whose key was rejected.
+     *
+     * @return whether the key is the configured one, and so may exist by now
+     */
+    boolean awaitCreation(ApiKeyId key) {
+        if (configured == null || !configured.key().equals(key)) {
+            return false;
+        }
+        try {
+            if (lost != null || !used.contains(coordinationGroup.view().clusterId(), key)) {
+                var _ = firstSettled.await(CREATION_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return true;
     }
 
     private boolean reconcile() {

@@ -1,5 +1,8 @@
 package io.holdfast.apikey.web;
 
+import org.springframework.mock.env.MockEnvironment;
+import io.holdfast.web.AccessProperties;
+import io.holdfast.web.RandomIds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,7 +26,8 @@ class ApiKeyAuthenticatorTest {
 
     private final InMemoryCoordinationGroup coordinationGroup =
             new InMemoryCoordinationGroup(List.of(ApiKeyPrimitive.KEYS));
-    private final ApiKeyAuthenticator authenticator = new ApiKeyAuthenticator(coordinationGroup);
+    private final ApiKeyAuthenticator authenticator = new ApiKeyAuthenticator(coordinationGroup, new BootstrapKey(coordinationGroup, new ApiKeyGenerator(new RandomIds()),
+ new AccessProperties(AccessProperties.Authentication.REQUIRED, null, null, false, null, null, 10), new KeyRecoveryProperties(""), new MockEnvironment()));
 
     @Test
     void anUnknownKeyIsRejectedOnlyAfterALinearizableRead() {

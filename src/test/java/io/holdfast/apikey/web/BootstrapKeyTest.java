@@ -1,5 +1,6 @@
 package io.holdfast.apikey.web;
 
+import java.util.concurrent.FutureTask;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -41,7 +42,7 @@ class BootstrapKeyTest {
     private Path directory;
 
     private final InMemoryCoordinationGroup consensus = new InMemoryCoordinationGroup(List.of(ApiKeyPrimitive.KEYS));
-    private final ApiKeyAuthenticator ring = new ApiKeyAuthenticator(consensus);
+    
 
     @BeforeEach
     void createDataDirectory() throws IOException {
@@ -57,7 +58,7 @@ class BootstrapKeyTest {
 
         var shown = SHOWN.matcher(output);
         assertThat(shown.find()).isTrue();
-        var caller = ring.of(shown.group(1), "127.0.0.1");
+        var caller = authenticator().of(shown.group(1), "127.0.0.1");
         assertThat(caller).isNotNull();
         assertThat(caller.access().allows(AccessRole.ADMIN)).isTrue();
         assertThat(shown.find()).as("it is printed once").isFalse();
@@ -69,8 +70,25 @@ class BootstrapKeyTest {
 
         assertThat(first(GIVEN).ensureKey()).isTrue();
 
-        assertThat(ring.of(GIVEN, "127.0.0.1")).isNotNull();
+        assertThat(authenticator().of(GIVEN, "127.0.0.1")).isNotNull();
         assertThat(output).doesNotContain("hf_");
+    }
+
+    @Test
+    void aRequestWithTheConfiguredKeyWaitsForItsCreation() throws Exception {
+        consensus.lead();
+
+        assertThat(isAcceptedEarly(first(GIVEN), GIVEN)).as("the first key").isTrue();
+        assertThat(isAcceptedEarly(first(CHANGED), CHANGED)).as("a key without effect").isFalse();
+    }
+
+    @Test
+    void aRequestWithAReplacementKeyWaitsForItsCreation() throws Exception {
+        consensus.lead();
+        first(GIVEN).ensureKey();
+        first(CHANGED).ensureKey();
+
+        assertThat(isAcceptedEarly(node(CHANGED, GIVEN_ID), CHANGED)).isTrue();
     }
 
     @Test
@@ -182,7 +200,22 @@ class BootstrapKeyTest {
     }
 
     private boolean isValid(String token) {
-        return new ApiKeyAuthenticator(consensus).of(token, "127.0.0.1") != null;
+        return authenticator().of(token, "127.0.0.1") != null;
+    }
+
+    private ApiKeyAuthenticator authenticator() {
+        return new ApiKeyAuthenticator(consensus, first(null));
+    }
+
+    /** Presents a key, and lets the node create its own only when that request is waiting or has ended. */
+    private boolean isAcceptedEarly(BootstrapKey node, String token) throws Exception {
+        var request = new FutureTask<>(() -> new ApiKeyAuthenticator(consensus, node).of(token, "127.0.0.1"));
+        var thread = Thread.ofPlatform().start(request);
+        while (thread.isAlive() && thread.getState() != Thread.State.TIMED_WAITING) {
+            Thread.sleep(1);
+        }
+        node.ensureKey();
+        return request.get() != null;
     }
 
     private BootstrapKey first(String given) {
