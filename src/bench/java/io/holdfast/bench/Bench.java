@@ -43,6 +43,10 @@ final class Bench {
                 case "cache" -> verdict(new CacheBench(options, System.out).run());
                 case "backup" -> verdict(new BackupBench(options, System.out).run());
                 case "schedules" -> verdict(new ScheduleBench(options, System.out).run());
+                case "failover" -> {
+                    new FailoverBench(options, System.out).run();
+                    yield VALID;
+                }
                 default -> new Bench(options, System.out).run();
             };
         } catch (IllegalArgumentException e) {

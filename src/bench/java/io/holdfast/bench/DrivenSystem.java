@@ -24,6 +24,10 @@ record DrivenSystem(Contender server, String driver, String cycle) implements Co
     static final DrivenSystem ZOOKEEPER = peer(new ZooKeeper(), "CuratorDriver");
     static final DrivenSystem RABBITMQ = peer(new RabbitMq(), "RabbitMqDriver");
     static final DrivenSystem HAZELCAST = peer(new Hazelcast(), "HazelcastDriver");
+    static final DrivenSystem REDIS = new DrivenSystem(
+            new Redis(0),
+            "RedisDriver",
+            "NOT CONSENSUS: GET and SET at the primary, with a socket per thread. Each SET is followed by WAIT 1.");
 
     /** Enough for the JIT compilation of a client alone. */
     private static final Duration CLIENT_BURN_IN = Duration.ofSeconds(20);
@@ -67,7 +71,7 @@ record DrivenSystem(Contender server, String driver, String cycle) implements Co
 
     @Override
     public Optional<String> missing() {
-        boolean hasClient = server instanceof Holdfast || Files.isDirectory(PEER_CLIENTS);
+        boolean hasClient = !isPeer(name()) || Files.isDirectory(PEER_CLIENTS);
         return server.missing().or(() -> hasClient ? Optional.empty() : Optional.of("no client: bench/fetch-clients"));
     }
 

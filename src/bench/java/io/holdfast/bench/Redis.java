@@ -58,6 +58,7 @@ record Redis(int ttlSeconds) implements Contender {
         return new Cluster(
                 field(report(primary), "redis_version:"),
                 nodes.pids(),
+                List.of(primary),
                 lock -> new RedisClient(primary, lock, ttlSeconds));
     }
 

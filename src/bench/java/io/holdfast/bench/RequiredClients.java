@@ -27,7 +27,7 @@ enum RequiredClients {
                 .anyMatch(RequiredClients::needsPeerClient)) {
             return ALL;
         }
-        return options.usesClientLibraries() ? HOLDFAST : NONE;
+        return options.usesClientLibraries() || options.measuresFailover() ? HOLDFAST : NONE;
     }
 
     private static boolean needsPeerClient(Comparison.Side side) {

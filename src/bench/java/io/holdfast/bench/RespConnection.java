@@ -4,7 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/** A connection that implements the subset of the Redis protocol needed for locks. Commands can be pipelined. */
+/** A connection that implements the subset of the Redis protocol that is measured. Commands can be pipelined. */
 final class RespConnection implements AutoCloseable {
 
     private final TcpConnection connection;
