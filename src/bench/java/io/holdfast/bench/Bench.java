@@ -28,7 +28,7 @@ final class Bench {
 
     static void main(String[] arguments) throws IOException {
         if (List.of(arguments).contains("--help")) {
-            System.out.print(BenchOptions.USAGE);
+            System.out.print(BenchUsage.TEXT);
             return;
         }
         int status;

@@ -70,7 +70,7 @@ enum ClientPart {
 
     private Comparison comparison(BenchOptions options, int instances, List<Integer> counts, boolean isFirst) {
         var paced = new PacedMessages();
-        var sides = Stream.of(DrivenSystem.holdfast(options), peer())
+        var sides = Stream.concat(Stream.of(DrivenSystem.holdfast(options)), peers())
                 .filter(system -> options.wants(system.name()))
                 .map(system -> system.side(Optional.empty(), instances, loads -> load(loads, paced)))
                 .toList();
@@ -90,11 +90,12 @@ enum ClientPart {
                 this == DELIVERY ? sides.reversed() : sides);
     }
 
-    private DrivenSystem peer() {
+    private Stream<DrivenSystem> peers() {
         return switch (this) {
-            case LOCKS, CONTENDED, MIX, MIX_COPIES, READ_MOSTLY, READ_MOSTLY_COPIES -> DrivenSystem.ZOOKEEPER;
-            case READS -> DrivenSystem.HAZELCAST;
-            case MESSAGES, PREFETCH, DELIVERY, BATCHES, TOPICS -> DrivenSystem.RABBITMQ;
+            case LOCKS, CONTENDED, MIX, MIX_COPIES -> Stream.of(DrivenSystem.ZOOKEEPER);
+            case READ_MOSTLY, READ_MOSTLY_COPIES -> Stream.of(DrivenSystem.ZOOKEEPER, DrivenSystem.REDIS);
+            case READS -> Stream.of(DrivenSystem.HAZELCAST);
+            case MESSAGES, PREFETCH, DELIVERY, BATCHES, TOPICS -> Stream.of(DrivenSystem.RABBITMQ);
         };
     }
 
