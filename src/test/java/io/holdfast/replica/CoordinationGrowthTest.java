@@ -2,10 +2,6 @@ package io.holdfast.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cache.CacheName;
-import io.holdfast.cache.CacheSettings;
-import io.holdfast.cache.catalog.CacheCatalogCommand;
-import io.holdfast.cache.catalog.CacheCatalogMachine;
 import io.holdfast.core.Command;
 import io.holdfast.core.Machine;
 import io.holdfast.core.Owner;
@@ -26,7 +22,7 @@ import io.holdfast.lock.LockName;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** A full node still accepts the commands that only repeat or update what exists. */
+/** A full node still accepts the commands that only repeat or update what a session holds. */
 class CoordinationGrowthTest {
     private static final SessionId HOLDER = new SessionId(1, 1);
     private static final SessionId OTHER = new SessionId(2, 2);
@@ -40,18 +36,6 @@ class CoordinationGrowthTest {
         assertThat(machine.growsBy(command.apply(OTHER))).isTrue();
         machine.apply(new Stamp(2, 2), command.apply(HOLDER));
         assertThat(machine.heapBytes()).isEqualTo(before);
-    }
-
-    @Test
-    void onlyANewCacheNeedsRoom() {
-        var machine = new CacheCatalogMachine();
-        var define = new CacheCatalogCommand.Define(new CacheName("a"), CacheSettings.DEFAULT, Command.ANY_VERSION);
-        assertThat(define.needsRoom()).isTrue();
-        assertThat(machine.growsBy(define)).isTrue();
-
-        machine.apply(new Stamp(1, 1), define);
-
-        assertThat(machine.growsBy(define)).isFalse();
     }
 
     @Test

@@ -16,7 +16,7 @@ public sealed interface CacheCatalogCommand extends Command {
 
     /**
      * Creates a cache or changes its settings. If it already has these settings, nothing changes, not even its version.
-     * Only a new cache needs room, because a change may be the remedy for a full node.
+     * It needs no room: the catalog is small, and a change may be the remedy for a full node.
      *
      * @param ifVersion the version that the cache must have, or {@link #NO_VERSION}, or {@link #ANY_VERSION}
      */
@@ -33,11 +33,6 @@ public sealed interface CacheCatalogCommand extends Command {
 
         public Define(CacheName cache, CacheSettings settings, long ifVersion) {
             this(cache, settings, ifVersion, null);
-        }
-
-        @Override
-        public boolean needsRoom() {
-            return true;
         }
     }
 

@@ -102,11 +102,6 @@ public final class CacheCatalogMachine extends CatalogMachine<CacheCatalogComman
     }
 
     @Override
-    public boolean growsBy(CacheCatalogCommand command) {
-        return find(command.cache()) == null;
-    }
-
-    @Override
     public void save(RowSink rows) {
         rows.put(new Head(changed(), count()));
         saveDefinitions(rows);
