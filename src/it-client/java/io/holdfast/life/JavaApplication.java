@@ -117,6 +117,10 @@ public final class JavaApplication implements Application {
     public void useCache() {
         for (int key = 0; key < KEYS; key++) {
             read("k" + key);
+            // The client keeps copies only of entries that it reads several times per change.
+            for (int repetition = 0; repetition < 4; repetition++) {
+                var unused = cache.get("k" + key);
+            }
         }
         var write = new Write("k" + ThreadLocalRandom.current().nextInt(KEYS), nextNumber());
         var invocation = audits.entries().invoke(client, write);

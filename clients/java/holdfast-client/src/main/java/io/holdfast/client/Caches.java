@@ -34,10 +34,11 @@ final class Caches implements AutoCloseable {
 
     private Parts create(String name) {
         var requests = new CacheRequests(breaker, name);
+        var reads = new EntryReads(requests, background);
         return new Parts(
                 requests,
-                new EntryReads(requests, background, null),
-                new EntryReads(requests, background, lease),
+                reads,
+                reads.withCopies(lease),
                 new EntryWrites(requests, background, "batch-put"),
                 new EntryWrites(requests, background, "batch-delete"),
                 new FillWaits(requests),

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The copies of cache entries that a client holds under one lease. Reading takes no lock. When the table is full, the
+ * The copies of cache entries that a client holds under one lease. Reading does not lock the table. When it is full, the
  * oldest copy that has not been read since it was last considered is evicted (second chance).
  */
 final class CopyTable {
@@ -39,9 +39,14 @@ final class CopyTable {
         final CacheLookup lookup;
         final Moment until;
         final long bytes;
+        final CopyAdmission admission;
         volatile boolean isUsed;
 
-        Copy(Key key, CacheLookup lookup, Moment until) {
+        /** Not synchronized: after a lost update, one more hit is counted. */
+        int hits;
+
+        Copy(Key key, CacheLookup lookup, Moment until, CopyAdmission admission) {
+            this.admission = admission;
             this.lookup = lookup;
             this.until = until;
             bytes = OVERHEAD_BYTES
@@ -93,6 +98,10 @@ final class CopyTable {
         if (!copy.isUsed) {
             copy.isUsed = true;
         }
+        if (copy.hits < CopyAdmission.HITS_MAX) {
+            copy.hits++;
+            copy.admission.recordHit(key.key());
+        }
         return copy.lookup;
     }
 
@@ -112,8 +121,8 @@ final class CopyTable {
     }
 
     /** Ends a read and keeps its result, unless an invalidation has arrived since the read began. */
-    synchronized void keep(Key key, Object request, CacheLookup lookup, Moment copyUntil) {
-        var copy = new Copy(key, lookup, copyUntil);
+    synchronized void keep(Key key, Object request, CacheLookup lookup, Moment copyUntil, CopyAdmission admission) {
+        var copy = new Copy(key, lookup, copyUntil, admission);
         if (!reads.remove(key, request) || until == null || copy.bytes > bytesMax) {
             return;
         }
@@ -149,6 +158,10 @@ final class CopyTable {
     }
 
     synchronized void invalidate(Key key) {
+        var copy = copies.get(key);
+        if (copy != null) {
+            copy.admission.recordInvalidation(key.key());
+        }
         reads.remove(key);
         remove(key);
     }

@@ -27,19 +27,31 @@ final class EntryReads implements Coalescer.Operation<String, CacheLookup> {
     private final CacheRequests requests;
     private final BackgroundTasks background;
     private final CopyLease lease;
+    private final EntryReads withoutCopies;
+    private final CopyAdmission admission = new CopyAdmission();
     private final String normalizedName;
     private final Coalescer<String, CacheLookup> coalescer;
     private final AtomicInteger reads = new AtomicInteger();
     private volatile Wait batchesSuspended = Wait.NONE;
     private volatile Wait copiesSuspended = Wait.NONE;
 
-    /** @param lease null if no copies are kept */
-    EntryReads(CacheRequests requests, BackgroundTasks background, CopyLease lease) {
+    /** Creates reads that keep no copies. */
+    EntryReads(CacheRequests requests, BackgroundTasks background) {
+        this(requests, background, null, null);
+    }
+
+    private EntryReads(CacheRequests requests, BackgroundTasks background, CopyLease lease, EntryReads withoutCopies) {
         this.requests = requests;
         this.background = background;
         this.lease = lease;
+        this.withoutCopies = withoutCopies;
         normalizedName = Normalizer.normalize(requests.cache(), Normalizer.Form.NFC);
         coalescer = new Coalescer<>(this, background);
+    }
+
+    /** Returns reads that keep copies, and delegate to this object for entries that change too often. */
+    EntryReads withCopies(CopyLease copyLease) {
+        return new EntryReads(requests, background, copyLease, this);
     }
 
     boolean keepsCopies() {
@@ -59,10 +71,19 @@ final class EntryReads implements Coalescer.Operation<String, CacheLookup> {
     }
 
     CacheLookup read(String key, Wait wait) throws InterruptedException {
+        if (!keepsCopies()) {
+            return fetch(key, wait);
+        }
         var copy = copy(key);
         if (copy != null) {
             return copy;
         }
+        var found = admission.admits(key) ? fetch(key, wait) : withoutCopies.fetch(key, wait);
+        admission.recordRead(key, found.entry().map(CacheEntry::version).orElse(0L));
+        return found;
+    }
+
+    private CacheLookup fetch(String key, Wait wait) throws InterruptedException {
         try {
             boolean isBatched = reads.incrementAndGet() > UNSHARED_READS_MAX || keepsCopies();
             return isBatched && CacheRequests.isPlain(key) && batchesSuspended.isOver()
@@ -132,7 +153,7 @@ final class EntryReads implements Coalescer.Operation<String, CacheLookup> {
                 long copyMillis = item.number("copyMillis", 0);
                 if (table != null && copyMillis > 0) {
                     var key = new CopyTable.Key(normalizedName, item.text("key"));
-                    table.keep(key, request, lookup, sent.plusMillis(copyMillis));
+                    table.keep(key, request, lookup, sent.plusMillis(copyMillis), admission);
                 }
             }
         }

@@ -57,6 +57,7 @@ public final class SharedCache {
      *
      * <p>The cache must {@linkplain CacheSettings#clientCopies allow client copies}. Otherwise, and whenever this client
      * has no lease from a node, the view reads from the cluster. {@link #getAll} uses existing copies, but adds none.
+     * Entries that change too often for a copy to save requests are also read from the cluster.
      *
      * @see HoldfastBuilder#localCopyBytes
      */

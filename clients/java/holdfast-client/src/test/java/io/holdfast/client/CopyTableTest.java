@@ -18,11 +18,12 @@ class CopyTableTest {
 
     private final Moment past = Moment.now();
     private final Moment future = past.plusMillis(3_600_000);
+    private final CopyAdmission admission = new CopyAdmission();
     private final CopyTable table = new CopyTable("lease", "n1", future, 10_500);
 
     private void read(Key key, Moment until) {
         table.beginRead(key, this);
-        table.keep(key, this, VALUE, until);
+        table.keep(key, this, VALUE, until, admission);
     }
 
     @Test
@@ -54,11 +55,11 @@ class CopyTableTest {
         table.beginRead(A, "early");
         table.invalidate(A);
         table.beginRead(A, "late");
-        table.keep(A, "early", VALUE, future);
+        table.keep(A, "early", VALUE, future, admission);
         assertNull(table.get(A));
 
         table.invalidateCache("users");
-        table.keep(A, "late", VALUE, future);
+        table.keep(A, "late", VALUE, future, admission);
         assertNull(table.get(A));
     }
 

@@ -168,6 +168,20 @@ class LocalCopiesTest extends FakeNodeFixture {
     }
 
     @Test
+    void entryWithUnreadCopiesIsReadPlainlyUntilItStopsChanging() {
+        awaitCopy();
+        int plainReads = node.calls(GET).size();
+
+        for (int sequence = 1; sequence <= 20 && node.calls(GET).size() == plainReads; sequence++) {
+            invalidate(sequence);
+            read();
+        }
+
+        assertTrue(node.calls(GET).size() > plainReads);
+        awaitCopy();
+    }
+
+    @Test
     void revokedKeyEndsLocalReads() {
         awaitCopy();
         var revoked = Answer.problem(401, "unauthenticated");
