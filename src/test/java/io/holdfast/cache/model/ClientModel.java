@@ -347,6 +347,7 @@ final class ClientModel {
             }
             s.set(READ, grantPhase + 1);
         });
+        step("the read requests no copy", s -> s.get(READ) == grantPhase, s -> s.set(READ, grantPhase + 1));
         step("the node reads the value", s -> s.get(READ) == SENT + HALF_DONE - grantPhase, s -> {
             s.set(READ_VERSION, s.get(VERSION));
             s.set(READ, s.get(READ) + 1);

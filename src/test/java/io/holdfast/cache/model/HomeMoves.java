@@ -80,6 +80,11 @@ final class HomeMoves {
             invalidateCopies(next, term);
             steps.take(next, "home recalls", term, 0);
         }
+        if (state.used(Budget.SHARING_SWITCHES) < bounds.most(Budget.SHARING_SWITCHES)) {
+            var next = state.copy();
+            next.use(Budget.SHARING_SWITCHES);
+            steps.take(next, isSharing(next) ? "home resumes grants" : "home suspends grants", term, 0);
+        }
         if (term == 1 && bounds.elections()) {
             elect(state, steps);
         }
@@ -96,6 +101,10 @@ final class HomeMoves {
         expiryModel.spontaneous(state, term, steps);
         fillModel.spontaneous(state, term, steps);
         leadershipModel.spontaneous(state, steps);
+    }
+
+    private static boolean isSharing(State state) {
+        return state.used(Budget.SHARING_SWITCHES) % 2 == 0;
     }
 
     private void commit(State state, int term, Steps steps) {
@@ -120,7 +129,7 @@ final class HomeMoves {
         long done =
                 Message.withVersion(Message.answer(Kind.PUT_DONE, writer, put, term), next.get(PUT_VERSION + put - 1));
         boolean locked = purgeModel.isLocked(next, term, next.get(PUT_CONTENT + put - 1));
-        if (mayGrant && !locked && (last || !rules.keep(Rule.NO_GRANT_BEFORE_ANOTHER_WRITE))) {
+        if (mayGrant && isSharing(next) && !locked && (last || !rules.keep(Rule.NO_GRANT_BEFORE_ANOTHER_WRITE))) {
             done = Message.withGrant(done, grant(next, term, writer), next.get(PUT_SESSION + put - 1), true);
         }
         next.send(done);
@@ -336,7 +345,7 @@ final class HomeMoves {
         }
         boolean deposed = term != next.get(TERM);
         boolean sessionStands = deposed || (next.node(n, LIVE) != 0 && next.node(n, SESSION) == Message.session(get));
-        boolean free = idle || !rules.keep(Rule.NO_GRANT_WHILE_BUSY);
+        boolean free = isSharing(next) && (idle || !rules.keep(Rule.NO_GRANT_WHILE_BUSY));
         if (sessionStands && free && !purgeModel.isLocked(next, term, next.get(State.CONTENT + view))) {
             boolean alone = true;
             for (int other = 0; other < next.nodes(); other++) {

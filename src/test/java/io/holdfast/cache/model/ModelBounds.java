@@ -26,6 +26,8 @@ final class ModelBounds {
         LAPSES,
         /** Copies that the home invalidates to shrink its directory. */
         RECALLS,
+        /** Switches between granting copies and not granting any, which cover every policy for suspending grants. */
+        SHARING_SWITCHES,
         /** Tag purges. The initial value has the tag, and any write may set it. */
         PURGES,
         /**

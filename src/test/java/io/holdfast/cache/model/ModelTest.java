@@ -13,6 +13,7 @@ import static io.holdfast.cache.model.ModelBounds.Budget.PURGES;
 import static io.holdfast.cache.model.ModelBounds.Budget.PUTS;
 import static io.holdfast.cache.model.ModelBounds.Budget.RECALLS;
 import static io.holdfast.cache.model.ModelBounds.Budget.REFRESHES;
+import static io.holdfast.cache.model.ModelBounds.Budget.SHARING_SWITCHES;
 import static io.holdfast.cache.model.ModelBounds.Budget.TICKS;
 import static io.holdfast.cache.model.ModelBounds.Budget.TOKENS;
 import static io.holdfast.cache.model.ModelBounds.Budget.WRITE_BACKS;
@@ -174,6 +175,14 @@ class ModelTest {
         var found = Explorer.searchWithout(rule, bounds, STATES_MAX);
 
         assertThat(found.broken()).as("without %s: %s", rule, found).isNotNull();
+    }
+
+    @Test
+    void grantsMayBeSuspendedAndResumedAtAnyTime() {
+        var switching = TWO.with(SHARING_SWITCHES, 2).with(REFRESHES, 1);
+
+        everyRunSatisfiesEveryInvariant(switching.with(GETS, 2).with(PUTS, 1).with(JOINS, 1));
+        everyRunSatisfiesEveryInvariant(switching.with(GETS, 1).with(PUTS, 2).calm());
     }
 
     @Test
