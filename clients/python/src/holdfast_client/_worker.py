@@ -19,6 +19,9 @@ _POLL_SECONDS = 2
 _LINGER_SECONDS = 0.002
 """How long an acknowledgement waits for those of other running handlers."""
 
+_BUSY_LINGER_SECONDS = 0.01
+"""The same, if every handler has a prefetched message to continue with."""
+
 _PREFETCH_MAX = 1000
 
 
@@ -123,7 +126,8 @@ class AsyncWorker(Activity):
         finally:
             self._free += count
             self._requests -= 1
-            self._dispatch()
+            if not (self._prefetched and self._linger):  # otherwise, each response would split the next batch
+                self._dispatch()
 
     async def _send(self, done: list[Delivery], receive: Json | None, wait: float) -> list[Json]:
         """Acknowledges and empties `done`, and returns the received messages."""
@@ -166,7 +170,8 @@ class AsyncWorker(Activity):
         if not self._running or (self._prefetched and len(self._done) >= self._refill_size):
             self._dispatch()
         elif not self._linger:
-            self._linger = private_loop().call_later(_LINGER_SECONDS, self._dispatch)
+            linger = _BUSY_LINGER_SECONDS if len(self._prefetched) >= len(self._running) else _LINGER_SECONDS
+            self._linger = private_loop().call_later(linger, self._dispatch)
 
     @contextmanager
     def _scope(self, message: Message) -> Iterator[None]:
