@@ -39,10 +39,11 @@ public interface CoordinationGroup {
     /**
      * Submits independent requests in order, so that they share log entries.
      *
+     * @param deferral how long the requests may wait for a later request to start their entry; they keep their order
      * @return for each request, a function that waits for its reply or throws as {@link #submit} does
      * @throws ClusterException nothing was changed
      */
-    List<Supplier<RequestReply>> submitAll(List<Request> requests);
+    List<Supplier<RequestReply>> submitAll(List<Request> requests, Duration deferral);
 
     /**
      * Reads a machine linearizably: the result reflects every change that was acknowledged before the call, and only

@@ -113,13 +113,18 @@ final class Lock {
         return holders.isEmpty() && queue.isEmpty() && delayedUntilMillis(LockMode.X) == 0;
     }
 
+    /** Whether a new request conflicts with a waiter that may not be overtaken. */
+    boolean isReservedAgainst(LockMode mode) {
+        return queue.isReservedAgainst(mode, Long.MAX_VALUE);
+    }
+
     /**
      * Whether a new request can be granted at once: it conflicts with no holder, no lock-delay and no waiter that may
      * not be overtaken.
      */
     boolean admits(LockMode mode) {
         return !conflicts(held, mode)
-                && !queue.isReservedAgainst(mode, Long.MAX_VALUE)
+                && !isReservedAgainst(mode)
                 && delayedUntilMillis(mode) == 0;
     }
 

@@ -43,6 +43,14 @@ public final class LockQueries {
         return lock == null ? new LockView(name, List.of(), List.of(), 0, 0) : view(lock);
     }
 
+    /** Whether the acquisition would have to wait for another waiter, and not only for the current holders. */
+    public boolean queuesBehindWaiter(Acquire command) {
+        return command.wants().stream().anyMatch(wanted -> {
+            var lock = table.locks.get(wanted.lock());
+            return lock != null && lock.holdOf(command.owner()) == null && lock.isReservedAgainst(wanted.mode());
+        });
+    }
+
     private static LockView view(Lock lock) {
         return new LockView(
                 lock.name,

@@ -55,8 +55,8 @@ final class RatisCoordinationGroup implements CoordinationGroup, SessionLeases {
     }
 
     @Override
-    public List<Supplier<RequestReply>> submitAll(List<Request> requests) {
-        return coordination().submitAll(requests).stream()
+    public List<Supplier<RequestReply>> submitAll(List<Request> requests, Duration deferral) {
+        return coordination().submitAll(requests, deferral).stream()
                 .<Supplier<RequestReply>>map(outcome -> () -> reply(ProposalBatcher.await(outcome)))
                 .toList();
     }

@@ -126,7 +126,7 @@ class NodeRolesTest {
             Eventually.until(
                     () -> cluster.raftNode("n1").clusterMembership().features().agreed() == FeatureBound.CURRENT,
                     "no feature level is agreed");
-            assertThat(cluster.leader().submitAll(requests))
+            assertThat(cluster.leader().submitAll(requests, Duration.ZERO))
                     .noneMatch(reply -> reply.get().result() instanceof NodeResult.Refused);
 
             Eventually.until(

@@ -68,6 +68,7 @@ public final class InMemoryCoordinationGroup implements CoordinationGroup, Sessi
     private volatile int keepAlives;
     private volatile String clusterId = "0c1d2e3f";
     private volatile long passedMillis;
+    private volatile Duration lastDeferral = Duration.ZERO;
 
     /** A group that has only locks. */
     public InMemoryCoordinationGroup() {
@@ -79,8 +80,13 @@ public final class InMemoryCoordinationGroup implements CoordinationGroup, Sessi
     }
 
     @Override
-    public List<Supplier<RequestReply>> submitAll(List<Request> requests) {
+    public List<Supplier<RequestReply>> submitAll(List<Request> requests, Duration deferral) {
+        lastDeferral = deferral;
         return requests.stream().map(this::outcomeOf).toList();
+    }
+
+    public Duration lastDeferral() {
+        return lastDeferral;
     }
 
     private Supplier<RequestReply> outcomeOf(Request request) {

@@ -1,5 +1,6 @@
 package io.holdfast.lock.web;
 
+import io.holdfast.cluster.CoordinationGroup;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.OutcomeUnknownException;
@@ -27,9 +28,11 @@ class LockBatchController {
             .build();
 
     private final LockBatchResults results;
+    private final AcquireDeferral deferral;
 
-    LockBatchController(LockBatchResults results) {
+    LockBatchController(LockBatchResults results, CoordinationGroup coordinationGroup) {
         this.results = results;
+        this.deferral = new AcquireDeferral(coordinationGroup);
     }
 
     @PostMapping(path = "/batch", consumes = MediaType.APPLICATION_JSON_VALUE)
@@ -51,7 +54,7 @@ class LockBatchController {
                     CANONICAL.writeValueAsBytes(operation),
                     () -> operation.parse(caller));
         }
-        var items = batch.submit();
+        var items = batch.submit(command -> deferral.of(command, timeout));
         try {
             results.await(items, timeout);
             return results.of(items, startNanos);

@@ -274,13 +274,13 @@ public final class LocalGroup implements AutoCloseable {
 
     /** Commits and applies the request, or throws a {@link ClusterException}. */
     public RequestOutcome submit(Request request) {
-        return ProposalBatcher.await(submitAll(List.of(request)).getFirst());
+        return ProposalBatcher.await(submitAll(List.of(request), Duration.ZERO).getFirst());
     }
 
     /** Proposes the requests together. Each future fails on its own, with a {@link ClusterException}. */
-    public List<CompletableFuture<RequestOutcome>> submitAll(List<Request> requests) {
+    public List<CompletableFuture<RequestOutcome>> submitAll(List<Request> requests, Duration deferral) {
         requireToTakeRequests();
-        return proposalBatcher.submitAll(requests, room::require);
+        return proposalBatcher.submitAll(requests, deferral, room::require);
     }
 
     /** Checks that this node takes the request and has room for it; see {@link RoomCheck#fit}. */

@@ -19,6 +19,7 @@ public final class ProposalBatch implements Message {
     /**
      * A request in flight, and the future that completes with its outcome.
      *
+     * @param deferralNanos how long it may wait for another request to start an entry; 0 if it is urgent
      * @param pass the permission that the group's gate gave it; null if it needed none
      */
     record Proposal(
@@ -26,6 +27,7 @@ public final class ProposalBatch implements Message {
             byte[] bytes,
             CompletableFuture<RequestOutcome> outcome,
             long arrivedNanos,
+            long deferralNanos,
             ProposalGate.@Nullable Pass pass) {
 
         /** Fails the request; it is certain not to be in the log. */

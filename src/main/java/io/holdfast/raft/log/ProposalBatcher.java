@@ -82,7 +82,7 @@ public final class ProposalBatcher implements LeaderTasks.Log, AutoCloseable {
      * @param pass is notified of the request's outcome, unless this method throws; null if there is none
      */
     public CompletableFuture<RequestOutcome> submit(Request request, byte[] bytes, ProposalGate.@Nullable Pass pass) {
-        var proposal = proposal(request, bytes, pass);
+        var proposal = proposal(request, bytes, Duration.ZERO, pass);
         enqueue(List.of(proposal));
         return proposal.outcome();
     }
@@ -90,13 +90,15 @@ public final class ProposalBatcher implements LeaderTasks.Log, AutoCloseable {
     /**
      * Queues the requests of one caller in one step, so that the first does not start an entry without the others.
      *
+     * @param deferral how long they may wait for a later request to start their entry
      * @param admission throws a {@link ClusterException} for a request that must not be proposed
      */
-    public List<CompletableFuture<RequestOutcome>> submitAll(List<Request> requests, Consumer<Request> admission) {
+    public List<CompletableFuture<RequestOutcome>> submitAll(
+            List<Request> requests, Duration deferral, Consumer<Request> admission) {
         var outcomes = new ArrayList<CompletableFuture<RequestOutcome>>(requests.size());
         var admitted = new ArrayList<ProposalBatch.Proposal>(requests.size());
         for (var request : requests) {
-            var proposal = proposal(request, codec.encodeRequest(request), null);
+            var proposal = proposal(request, codec.encodeRequest(request), deferral, null);
             outcomes.add(proposal.outcome());
             try {
                 admission.accept(request);
@@ -109,11 +111,13 @@ public final class ProposalBatcher implements LeaderTasks.Log, AutoCloseable {
         return outcomes;
     }
 
-    private static ProposalBatch.Proposal proposal(Request request, byte[] bytes, ProposalGate.@Nullable Pass pass) {
+    private static ProposalBatch.Proposal proposal(
+            Request request, byte[] bytes, Duration deferral, ProposalGate.@Nullable Pass pass) {
         if (bytes.length > REQUEST_BYTES_MAX) {
             throw new IllegalArgumentException("a request must have at most " + REQUEST_BYTES_MAX + " bytes");
         }
-        return new ProposalBatch.Proposal(request, bytes, new CompletableFuture<>(), System.nanoTime(), pass);
+        return new ProposalBatch.Proposal(
+                request, bytes, new CompletableFuture<>(), System.nanoTime(), deferral.toNanos(), pass);
     }
 
     private void enqueue(List<ProposalBatch.Proposal> proposals) {

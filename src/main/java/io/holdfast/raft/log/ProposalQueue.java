@@ -1,5 +1,6 @@
 package io.holdfast.raft.log;
 
+import java.util.function.LongSupplier;
 import io.holdfast.wire.Codec;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If the majority is far away, waiting for the entry in flight would cost up to a second round trip. Entries then
  * start at a fixed interval instead.
+ *
+ * <p>A request with a deferral, whose caller has to wait anyway, starts no entry until that time has passed. It is taken
+ * along, in order, by the next urgent request.
  */
 final class ProposalQueue {
 
@@ -44,7 +48,7 @@ final class ProposalQueue {
     static final long WAIT_NANOS_MAX = 2_000_000_000L;
 
     /** @param arrivedNanos the arrival time of the entry's first request, if any */
-    private record Started(int requests, long arrivedNanos, long startedNanos) {}
+    private record Started(int requests, int urgent, long arrivedNanos, long startedNanos) {}
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition due = lock.newCondition();
@@ -54,6 +58,7 @@ final class ProposalQueue {
     private volatile long pipelineNanos;
     private long bytes;
     private long copiedBytes;
+    private int urgent;
     private boolean lingering;
     private boolean closed;
     /** Entries complete in the order in which they were started. */
@@ -108,8 +113,9 @@ final class ProposalQueue {
         }
     }
 
-    private void count(ProposalBatch.Proposal proposal, long sign) {
-        bytes += sign * proposal.bytes().length;
+    private void count(ProposalBatch.Proposal proposal, int sign) {
+        urgent += proposal.deferralNanos() == 0 ? sign : 0;
+        bytes += (long) sign * proposal.bytes().length;
         copiedBytes += sign * copiedBytes(proposal);
     }
 
@@ -141,35 +147,52 @@ final class ProposalQueue {
                 while (!isDue() && !closed) {
                     due.awaitUninterruptibly();
                 }
+                awaitWhilePositive(this::deferralNanos);
                 linger();
             } while (!isDue() && !closed);
             if (closed) {
                 return null;
             }
+            int urgentBefore = urgent;
             var entry = takeEntry();
-            inFlight.addLast(new Started(entry.size(), entry.getFirst().arrivedNanos(), System.nanoTime()));
+            inFlight.addLast(new Started(
+                    entry.size(), urgentBefore - urgent, entry.getFirst().arrivedNanos(), System.nanoTime()));
             return entry;
         } finally {
             lock.unlock();
         }
     }
 
-    private void linger() {
-        long left = lingerNanos();
-        if (left == 0) {
-            return;
+    private long deferralNanos() {
+        if (closed || urgent > 0 || isWorthAnEntry()) {
+            return 0;
         }
-        int before = waiting.size();
-        lingering = true;
+        long now = System.nanoTime();
+        return waiting.stream()
+                .mapToLong(proposal -> proposal.arrivedNanos() + proposal.deferralNanos() - now)
+                .min()
+                .orElse(0);
+    }
+
+    private void awaitWhilePositive(LongSupplier leftNanos) {
         try {
-            for (; left > 0; left = lingerNanos()) {
+            for (long left = leftNanos.getAsLong(); left > 0; left = leftNanos.getAsLong()) {
                 var unused = due.awaitNanos(left);
             }
         } catch (InterruptedException _) {
             // The interrupt is not restored: Ratis closes the group if the thread that appends is interrupted.
         }
+    }
+
+    private void linger() {
+        if (lingerNanos() == 0) {
+            return;
+        }
+        int before = urgent;
+        lingering = true;
+        awaitWhilePositive(this::lingerNanos);
         lingering = false;
-        if (waiting.size() <= before) {
+        if (urgent <= before) {
             linger.waitedInVain();
         }
     }
@@ -179,7 +202,7 @@ final class ProposalQueue {
             return 0;
         }
         if (pipelineNanos == 0) {
-            return linger.leftNanos(waiting.size(), System.nanoTime());
+            return linger.leftNanos(urgent, System.nanoTime());
         }
         return inFlight.isEmpty()
                 ? 0
@@ -204,7 +227,7 @@ final class ProposalQueue {
             if (inFlight.size() >= IN_FLIGHT_MAX) {
                 return false;
             }
-            inFlight.addLast(new Started(0, 0, System.nanoTime()));
+            inFlight.addLast(new Started(0, 0, 0, System.nanoTime()));
             return true;
         } finally {
             lock.unlock();
@@ -217,7 +240,7 @@ final class ProposalQueue {
         try {
             var entry = inFlight.pollFirst();
             if (entry != null) {
-                linger.entryEnded(entry.requests() + waiting.size(), entry.startedNanos(), System.nanoTime());
+                linger.entryEnded(entry.urgent() + urgent, entry.startedNanos(), System.nanoTime());
             }
             signalIfDue();
         } finally {

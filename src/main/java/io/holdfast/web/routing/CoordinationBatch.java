@@ -1,5 +1,7 @@
 package io.holdfast.web.routing;
 
+import java.util.function.Function;
+import java.time.Duration;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.NoRoomException;
@@ -127,16 +129,19 @@ public final class CoordinationBatch {
     /**
      * Commits and applies the valid items, and returns all items in order.
      *
+     * @param deferral returns how long a command may wait for another request to start its log entry
      * @throws ClusterException if the batch must be repeated
      */
-    public List<Item> submit() {
-        return RequestTrace.of(bufferedRequest).span("commit", CoordinationGroup.GROUP, this::commit);
+    public List<Item> submit(Function<Command, Duration> deferral) {
+        return RequestTrace.of(bufferedRequest).span("commit", CoordinationGroup.GROUP, () -> commit(deferral));
     }
 
-    private List<Item> commit() {
+    private List<Item> commit(Function<Command, Duration> deferral) {
         var valid = items.stream().filter(item -> item.request != null).toList();
+        var shortest = valid.stream().map(Item::command).map(deferral).min(Duration::compareTo);
         var replies = coordinationGroup.submitAll(
-                valid.stream().map(item -> Objects.requireNonNull(item.request)).toList());
+                valid.stream().map(item -> Objects.requireNonNull(item.request)).toList(),
+                shortest.orElse(Duration.ZERO));
         ClusterException failure = null;
         boolean mayHaveChanged = false;
         for (int i = 0; i < valid.size(); i++) {

@@ -107,6 +107,31 @@ class LockBatchControllerTest {
         assertThat(state().path("state").asString()).isEqualTo("FREE");
     }
 
+    @Test
+    void acquisitionBehindAWaiterIsDeferredByAFractionOfItsWait() {
+        send(acquire("alice", "0s"), acquire("bob", "1m"));
+
+        assertThat(deferral("300ms", acquire("carol", "1m"))).hasMillis(20);
+        assertThat(deferral("50ms", acquire("dora", "1m"))).hasMillis(5);
+        assertThat(deferral("50ms", acquire("erin", "30ms"))).hasMillis(3);
+    }
+
+    @Test
+    void batchThatMayCompleteWithoutAnotherGrantIsNotDeferred() {
+        assertThat(deferral("50ms", acquire("alice", "1m"))).as("free lock").isZero();
+        assertThat(deferral("50ms", acquire("bob", "1m"))).as("first waiter").isZero();
+        assertThat(deferral("50ms", acquire("alice", "1m"))).as("re-entry").isZero();
+        assertThat(deferral("50ms", acquire("carol", "0s"))).as("no wait").isZero();
+        assertThat(deferral("0s", acquire("dora", "1m"))).as("no poll").isZero();
+        var release = release("alice", state().path("token").asString());
+        assertThat(deferral("50ms", acquire("erin", "1m"), release)).isZero();
+    }
+
+    private Duration deferral(String time, String... operations) {
+        assertThat(poll(time, operations).status()).isEqualTo(200);
+        return consensus.lastDeferral();
+    }
+
     private Http.Answer poll(String time, String... operations) {
         return http.post(
                 BATCH, "{\"poll\": \"" + time + "\", " + body(operations).substring(1));

@@ -44,7 +44,7 @@ class ProposalQueueTest {
         var publish =
                 new PublishCommand(new TopicName("t"), List.of(new PublishCommand.Entry("", message, false)), 100);
         var request = new Request(new IdempotencyKey("", "k"), 0, null, publish);
-        var copying = new ProposalBatch.Proposal(request, new byte[15_000], new CompletableFuture<>(), 0, null);
+        var copying = new ProposalBatch.Proposal(request, new byte[15_000], new CompletableFuture<>(), 0, 0, null);
 
         assertThat(IntStream.range(0, 200).filter(_ -> offer(copying)).count())
                 .isEqualTo(ProposalQueue.COPIED_BYTES_MAX / publish.copiedBytes());
@@ -220,6 +220,48 @@ class ProposalQueueTest {
         assertThat(next.join()).hasSize(1);
     }
 
+    @Test
+    void deferredRequestPrecedesTheNextUrgentOneInItsEntry() {
+        for (int entry = 0; entry < 2; entry++) {
+            var deferred = deferred(Duration.ofHours(1));
+            offer(deferred);
+            var next = CompletableFuture.supplyAsync(this::start, Thread::startVirtualThread);
+            assertThat(next).failsWithin(Duration.ofMillis(50));
+
+            var urgent = proposal(SMALL, 0);
+            offer(urgent);
+
+            assertThat(next.join()).containsExactly(deferred, urgent);
+            proposalQueue.ended();
+        }
+    }
+
+    @Test
+    void shortestDeferralStartsTheEntry() {
+        var shortest = deferred(Duration.ofMillis(20));
+        proposalQueue.offer(List.of(deferred(Duration.ofHours(1)), shortest));
+
+        assertThat(start()).hasSize(2);
+        assertThat(System.nanoTime() - shortest.arrivedNanos()).isGreaterThanOrEqualTo(shortest.deferralNanos());
+    }
+
+    @Test
+    void closingEndsADeferral() {
+        offer(deferred(Duration.ofHours(1)));
+        var next = CompletableFuture.supplyAsync(proposalQueue::start, Thread::startVirtualThread);
+        assertThat(next).failsWithin(Duration.ofMillis(50));
+
+        proposalQueue.close();
+
+        assertThat(next.join()).isNull();
+    }
+
+    private static ProposalBatch.Proposal deferred(Duration deferral) {
+        var plain = proposal(SMALL, 0);
+        return new ProposalBatch.Proposal(
+                plain.request(), plain.bytes(), plain.outcome(), System.nanoTime(), deferral.toNanos(), null);
+    }
+
     private boolean offer(ProposalBatch.Proposal proposal) {
         return proposalQueue.offer(List.of(proposal));
     }
@@ -240,6 +282,6 @@ class ProposalQueueTest {
 
     private static ProposalBatch.Proposal proposal(IdempotencyKey key, int bytes, long nanos) {
         var request = new Request(key, 0, null, new EndSession(new SessionId(1, 1)));
-        return new ProposalBatch.Proposal(request, new byte[bytes], new CompletableFuture<>(), nanos, null);
+        return new ProposalBatch.Proposal(request, new byte[bytes], new CompletableFuture<>(), nanos, 0, null);
     }
 }
