@@ -15,8 +15,8 @@ import org.springframework.util.unit.DataSize;
  * @param idle a node that has read nothing of a data group for this long lets its lease for that group expire
  * @param directoryLines maximum number of entries in a data group's directory of copies; 0 derives it from an eighth
  *     of the heap, shared by all data groups
- * @param uselessCopies after this many consecutive rounds of copies that were never read, no copies of an entry are
- *     granted
+ * @param uselessCopies after this many consecutive rounds of copies with fewer than two hits, no copies of an entry
+ *     are granted
  * @param unshared how long grants are suspended once {@code uselessCopies} is reached
  */
 @ConfigurationProperties("holdfast.cache")

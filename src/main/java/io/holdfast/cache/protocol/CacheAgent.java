@@ -295,13 +295,13 @@ public final class CacheAgent<V> {
         if (under != null) {
             under.invalidate();
         }
-        var use = cachedCopy == null ? Use.NONE : cachedCopy.isUsed() ? Use.USED : Use.UNUSED;
+        var use = cachedCopy == null ? Use.NONE : cachedCopy.hasPaidOff() ? Use.USED : Use.UNUSED;
         return new Invalidated(
                 order.key(),
                 order.term(),
                 order.round(),
                 use,
-                use == Use.USED ? refresh(order.key(), nowMillis) : null);
+                cachedCopy != null && cachedCopy.isUsed() ? refresh(order.key(), nowMillis) : null);
     }
 
     private @Nullable RefreshRequest refresh(CacheKey key, long nowMillis) {

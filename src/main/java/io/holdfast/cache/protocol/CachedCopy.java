@@ -9,11 +9,16 @@ import io.holdfast.cache.CopyUse;
  */
 public final class CachedCopy<V> {
 
+    /** The hits that pay for a copy: each saves a round trip, and its invalidation and refresh cost one each. */
+    private static final int BREAK_EVEN_HITS = 2;
+
     private final V value;
     private final CopyGrant grant;
     private final long untilMillis;
     private volatile CopyState state;
-    private volatile boolean used;
+
+    /** The number of reads, up to {@link #BREAK_EVEN_HITS}. A lost update affects only later grants. */
+    private volatile int reads;
 
     /** Not synchronized: eviction tolerates a lost update. */
     private byte hits;
@@ -46,10 +51,11 @@ public final class CachedCopy<V> {
         return untilMillis;
     }
 
-    /** Marks the copy as read, which shows that it was worth keeping. */
+    /** Counts a read of the copy. */
     public void use() {
-        if (!used) {
-            used = true;
+        int before = reads;
+        if (before < BREAK_EVEN_HITS) {
+            reads = before + 1;
         }
         if (hits < CopyUse.HITS_MAX) {
             hits++;
@@ -64,6 +70,10 @@ public final class CachedCopy<V> {
     }
 
     boolean isUsed() {
-        return used;
+        return reads > 0;
+    }
+
+    boolean hasPaidOff() {
+        return reads >= BREAK_EVEN_HITS;
     }
 }

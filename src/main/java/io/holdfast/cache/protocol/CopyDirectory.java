@@ -21,6 +21,9 @@ final class CopyDirectory {
 
     private static final long NONE = 0;
 
+    /** This many reads without a change end a suspension of grants. */
+    private static final int READS_TO_RESUME = 8;
+
     /** The directory entry of one cache entry. */
     static final class Entry {
         final CacheKey key;
@@ -39,12 +42,15 @@ final class CopyDirectory {
         /** The index of the node that had the only copy when it was granted; -1 if there is none. */
         int alone = -1;
 
-        /** Consecutive rounds in which no invalidated copy had been read. */
+        /** Consecutive rounds in which no invalidated copy had paid off. */
         int uselessRounds;
 
         boolean sawUnused;
         boolean sawUsed;
         long pausedUntilMillis = Long.MIN_VALUE;
+
+        /** The reads at the home since the last change began. */
+        int unchangedReads;
 
         Entry(CacheKey key) {
             this.key = key;
@@ -98,7 +104,7 @@ final class CopyDirectory {
         }
 
         /**
-         * Decides after a round whether sharing the entry was worthwhile. If its copies went unread for too many
+         * Decides after a round whether sharing the entry was worthwhile. If its copies did not pay off for too many
          * rounds, no copies are granted for a while.
          */
         void endRound(HomeSettings settings, long nowMillis) {
@@ -107,6 +113,13 @@ final class CopyDirectory {
             } else if (sawUnused && ++uselessRounds >= settings.uselessMax()) {
                 uselessRounds = settings.uselessMax() - 1;
                 pausedUntilMillis = nowMillis + settings.pauseMillis();
+            }
+        }
+
+        /** Counts a read at the home, and resumes grants if the entry has become read-mostly. */
+        void countRead() {
+            if (isIdle() && ++unchangedReads == READS_TO_RESUME) {
+                pausedUntilMillis = Long.MIN_VALUE;
             }
         }
 

@@ -32,6 +32,7 @@ final class EntryInvalidations {
         entry.calledMillis = nowMillis;
         entry.sawUsed = false;
         entry.sawUnused = false;
+        entry.unchangedReads = 0;
         sendOrders(entry, nowMillis);
     }
 

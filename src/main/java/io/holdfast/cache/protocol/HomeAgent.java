@@ -135,7 +135,9 @@ public final class HomeAgent {
         if (lease == null || bulkInvalidations.isUnderWay(key.cache())) {
             return null;
         }
-        var grant = copyGrants.give(directory.of(key), lease, nowMillis);
+        var entry = directory.of(key);
+        entry.countRead();
+        var grant = copyGrants.give(entry, lease, nowMillis);
         shrinkDirectory(nowMillis);
         return grant;
     }

@@ -13,7 +13,7 @@ public sealed interface MessageToHome {
     enum Use {
         /** There was no copy. */
         NONE,
-        /** The copy had never been read. */
+        /** The copy had been read too rarely to pay for its invalidation. */
         UNUSED,
         USED
     }

@@ -222,15 +222,19 @@ class CacheAgentTest {
     }
 
     @Test
-    void invalidationAckReportsWhetherTheCopyWasUsed() {
+    void invalidationAckReportsWhetherTheCopyPaidOff() {
         var none = node.invalidate(new Invalidate(A, TERM, 1), NOW);
         kept(A, grant(1, false));
         var unused = node.invalidate(new Invalidate(A, TERM, 2), NOW);
         kept(A, grant(2, false)).use();
-        var used = node.invalidate(new Invalidate(A, TERM, 3), NOW);
+        var readOnce = node.invalidate(new Invalidate(A, TERM, 3), NOW);
+        var copy = kept(B, grant(3, false));
+        copy.use();
+        copy.use();
+        var readTwice = node.invalidate(new Invalidate(B, TERM, 4), NOW);
 
-        assertThat(Stream.of(none, unused, used).map(MessageToHome.Invalidated::use))
-                .containsExactly(Use.NONE, Use.UNUSED, Use.USED);
+        assertThat(Stream.of(none, unused, readOnce, readTwice).map(MessageToHome.Invalidated::use))
+                .containsExactly(Use.NONE, Use.UNUSED, Use.UNUSED, Use.USED);
         assertThat(lines.cachedCopies).isEmpty();
     }
 

@@ -408,14 +408,31 @@ class HomeAgentTest {
         assertThat(read(A, "n1")).isNotNull();
     }
 
-    @Test
-    void entryNotReadBetweenWritesIsTemporarilyNotShared() {
+    private void invalidateUnreadCopies() {
         for (int i = 0; i < 2; i++) {
             read(A, "n1");
             long changeNumber = home.change(of(A), 10);
             answer("n1", notes.invalidation(i), Use.UNUSED);
             home.applied(changeNumber, true, 20);
         }
+    }
+
+    @Test
+    void eightReadsWithoutAChangeResumeGrants() {
+        invalidateUnreadCopies();
+        for (int change = 0; change < 3; change++) {
+            home.applied(home.change(of(A), 30), true, 30);
+            for (int read = 0; read < 7; read++) {
+                assertThat(home.grantCopy(A, "n1", 1, 30)).isNull();
+            }
+        }
+
+        assertThat(home.grantCopy(A, "n1", 1, 30)).isNotNull();
+    }
+
+    @Test
+    void entryNotReadBetweenWritesIsTemporarilyNotShared() {
+        invalidateUnreadCopies();
 
         assertThat(home.grantCopy(A, "n1", 1, 1_019)).isNull();
         assertThat(home.grantCopy(A, "n1", 1, 1_020)).isNotNull();
