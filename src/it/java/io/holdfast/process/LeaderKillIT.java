@@ -26,7 +26,7 @@ class LeaderKillIT {
     private static final int KILLS = SOAK ? 100 : LoadThrottle.THOROUGH ? 9 : 1;
     private static final int ENDS = SOAK ? 50 : LoadThrottle.THOROUGH ? 5 : 1;
 
-    /** The measured figures are in docs/internals/measurements.md. */
+    /** The measured figures are in docs/internals/benchmark.md. */
     private static final SpeedBound MEDIAN = new SpeedBound("median outage", Duration.ofMillis(500));
 
     private static final SpeedBound LONGEST = new SpeedBound("longest outage", Duration.ofSeconds(5));
