@@ -1,6 +1,5 @@
 package io.holdfast.raft.log;
 
-import java.util.function.LongSupplier;
 import io.holdfast.wire.Codec;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <p>If the majority is far away, waiting for the entry in flight would cost up to a second round trip. Entries then
  * start at a fixed interval instead.
  *
- * <p>A request with a deferral, whose caller has to wait anyway, starts no entry until that time has passed. It is taken
- * along, in order, by the next urgent request.
+ * <p>A request with a deferral, whose caller has to wait anyway, starts no entry until that time has passed. It
+ * shares the entry of the next urgent request, and keeps its order.
  */
 final class ProposalQueue {
 
