@@ -44,8 +44,9 @@ final class BenchOptions {
             "waiters",
             Map.of("--burn-in", "60s"),
             "failover",
- Map.of("--clients", "16", "--measure", "3s", "--rounds", "5"),
- "limits", SHORT_ROUNDS,
+            Map.of("--clients", "16", "--measure", "3s", "--rounds", "5"),
+            "limits",
+            SHORT_ROUNDS,
             "tenants",
             SHORT_ROUNDS,
             "regression",
@@ -186,7 +187,9 @@ final class BenchOptions {
             require(!workload().equals("workers") || !has(option), "--workload workers does not support " + option);
         }
         for (String option : given.keySet()) {
-            require(!measuresFailover() || FOR_FAILOVER.contains(option), "--workload failover does not support " + option);
+            require(
+                    !measuresFailover() || FOR_FAILOVER.contains(option),
+                    "--workload failover does not support " + option);
         }
         pids();
         urls().forEach(Endpoint::of);
@@ -325,7 +328,13 @@ final class BenchOptions {
 
     Holdfast holdfast() {
         return new Holdfast(new Holdfast.Options(
-                jar(), javaOptions(), urls(), pids(), ttlSeconds(), implicit(), usesClientLibraries() || measuresFailover()));
+                jar(),
+                javaOptions(),
+                urls(),
+                pids(),
+                ttlSeconds(),
+                implicit(),
+                usesClientLibraries() || measuresFailover()));
     }
 
     Baseline baseline() {

@@ -90,7 +90,9 @@ final class GuidePrograms {
         for (var file : guide.files()) {
             runUntilShownOutput(guide, file);
             var purge = cluster.require("POST", "queues/welcome-mails/purge", Map.of("states", List.of("dead")));
-            assertThat(purge.required("purged").asInt()).as("dead letters of %s", file).isOne();
+            assertThat(purge.required("purged").asInt())
+                    .as("dead letters of %s", file)
+                    .isOne();
         }
     }
 
@@ -121,7 +123,8 @@ final class GuidePrograms {
                     TIMEOUT,
                     "the output of " + file,
                     () -> contentOf(output),
-                    text -> !process.isAlive() || (text.endsWith("\n") && text.lines().count() >= shown.size()));
+                    text -> !process.isAlive()
+                            || (text.endsWith("\n") && text.lines().count() >= shown.size()));
             process.destroy();
         });
         assertThat(stableLines(printed)).as(file).startsWith(shown.toArray(String[]::new));

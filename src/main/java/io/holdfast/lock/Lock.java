@@ -123,9 +123,7 @@ final class Lock {
      * not be overtaken.
      */
     boolean admits(LockMode mode) {
-        return !conflicts(held, mode)
-                && !isReservedAgainst(mode)
-                && delayedUntilMillis(mode) == 0;
+        return !conflicts(held, mode) && !isReservedAgainst(mode) && delayedUntilMillis(mode) == 0;
     }
 
     /**

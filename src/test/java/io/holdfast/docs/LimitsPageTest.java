@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
 class LimitsPageTest {
 
     private static final Path PAGE = Path.of("docs/reference/limits.md");
-    private static final Pattern ROW =
-            Pattern.compile("(?m)^\\| `([a-z-]+)` \\|[^|]+\\| ([a-z]+)[^|]*\\| (.+) \\|$");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z-]+)` \\|[^|]+\\| ([a-z]+)[^|]*\\| (.+) \\|$");
 
     @Test
     void pageListsEachDeclaredLimit() throws IOException {

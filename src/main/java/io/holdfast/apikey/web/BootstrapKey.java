@@ -1,7 +1,5 @@
 package io.holdfast.apikey.web;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CountDownLatch;
 import static io.holdfast.apikey.ApiKeyPrimitive.KEYS;
 
 import io.holdfast.apikey.ApiKeyCommand;
@@ -21,6 +19,8 @@ import io.holdfast.core.Result;
 import io.holdfast.web.AccessProperties;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;

@@ -31,7 +31,8 @@ final class AcquireDeferral {
     Duration of(Command command, Duration poll) {
         if (poll.isZero()
                 || !(command instanceof Acquire acquire)
-                || !coordinationGroup.readLocal(LOCKS, (locks, _) -> locks.queries().queuesBehindWaiter(acquire))) {
+                || !coordinationGroup.readLocal(
+                        LOCKS, (locks, _) -> locks.queries().queuesBehindWaiter(acquire))) {
             return Duration.ZERO;
         }
         long waitMillis = Math.min(poll.toMillis(), acquire.options().waitMillis());

@@ -1,8 +1,8 @@
 package io.holdfast.lock.web;
 
-import io.holdfast.cluster.CoordinationGroup;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.holdfast.cluster.ClusterException;
+import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.lock.web.LockBatchResults.BatchView;
 import io.holdfast.web.Api;

@@ -1,7 +1,5 @@
 package io.holdfast.web.routing;
 
-import java.util.function.Function;
-import java.time.Duration;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.NoRoomException;
@@ -19,9 +17,11 @@ import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.RequestTrace;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,5 @@
 package io.holdfast.apikey.web;
 
-import org.springframework.mock.env.MockEnvironment;
-import io.holdfast.web.AccessProperties;
-import io.holdfast.web.RandomIds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,9 +8,12 @@ import io.holdfast.apikey.ApiKeyId;
 import io.holdfast.apikey.ApiKeyPrimitive;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.core.Request;
+import io.holdfast.web.AccessProperties;
 import io.holdfast.web.InMemoryCoordinationGroup;
+import io.holdfast.web.RandomIds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.springframework.mock.env.MockEnvironment;
 
 /** A node's copy of the keys may lag behind: keys in it are trusted, and missing keys are looked up linearizably. */
 class ApiKeyAuthenticatorTest {
@@ -26,8 +26,14 @@ class ApiKeyAuthenticatorTest {
 
     private final InMemoryCoordinationGroup coordinationGroup =
             new InMemoryCoordinationGroup(List.of(ApiKeyPrimitive.KEYS));
-    private final ApiKeyAuthenticator authenticator = new ApiKeyAuthenticator(coordinationGroup, new BootstrapKey(coordinationGroup, new ApiKeyGenerator(new RandomIds()),
- new AccessProperties(AccessProperties.Authentication.REQUIRED, null, null, false, null, null, 10), new KeyRecoveryProperties(""), new MockEnvironment()));
+    private final ApiKeyAuthenticator authenticator = new ApiKeyAuthenticator(
+            coordinationGroup,
+            new BootstrapKey(
+                    coordinationGroup,
+                    new ApiKeyGenerator(new RandomIds()),
+                    new AccessProperties(AccessProperties.Authentication.REQUIRED, null, null, false, null, null, 10),
+                    new KeyRecoveryProperties(""),
+                    new MockEnvironment()));
 
     @Test
     void anUnknownKeyIsRejectedOnlyAfterALinearizableRead() {

@@ -1,6 +1,5 @@
 package io.holdfast.apikey.web;
 
-import java.util.concurrent.FutureTask;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,6 @@ class BootstrapKeyTest {
     private Path directory;
 
     private final InMemoryCoordinationGroup consensus = new InMemoryCoordinationGroup(List.of(ApiKeyPrimitive.KEYS));
-    
 
     @BeforeEach
     void createDataDirectory() throws IOException {
@@ -79,7 +78,9 @@ class BootstrapKeyTest {
         consensus.lead();
 
         assertThat(isAcceptedEarly(first(GIVEN), GIVEN)).as("the first key").isTrue();
-        assertThat(isAcceptedEarly(first(CHANGED), CHANGED)).as("a key without effect").isFalse();
+        assertThat(isAcceptedEarly(first(CHANGED), CHANGED))
+                .as("a key without effect")
+                .isFalse();
     }
 
     @Test
