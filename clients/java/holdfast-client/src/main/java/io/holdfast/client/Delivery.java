@@ -23,7 +23,7 @@ final class Delivery {
     private Wait timeout = Wait.NONE;
     private Runnable onLost = () -> {};
     private @Nullable Renewal renewal;
-    private @Nullable Renewal prefetchRenewal;
+    private @Nullable Runnable onPrefetchEnded;
     private @Nullable Future<?> timer;
     private volatile boolean isStale;
     private boolean isStopped;
@@ -41,10 +41,9 @@ final class Delivery {
         hidden = new Wait(sentNanos, sinceArrival.nanos(), true);
     }
 
-    /** Extends the message while it waits in a {@link Prefetcher}. No work has begun, so a loss needs no listener. */
-    synchronized void beginPrefetch() {
-        prefetchRenewal = new Renewal(background, visibility, this::renew, "stale-receipt", () -> {})
-                .startIn(nanosUntilRenewal());
+    /** Registers the action that ends the extensions by a {@link PrefetchRenewal}. */
+    synchronized void beginPrefetch(Runnable onEnded) {
+        onPrefetchEnded = onEnded;
     }
 
     /** Ends those extensions, and returns whether the message is certainly still hidden. */
@@ -57,13 +56,13 @@ final class Delivery {
     }
 
     private synchronized void stopPrefetchRenewal() {
-        if (prefetchRenewal != null) {
-            prefetchRenewal.stop();
-            prefetchRenewal = null;
+        if (onPrefetchEnded != null) {
+            onPrefetchEnded.run();
+            onPrefetchEnded = null;
         }
     }
 
-    private long nanosUntilRenewal() {
+    synchronized long nanosUntilRenewal() {
         return hidden.remainingNanos() - hidden.nanos() / 3 * 2;
     }
 
@@ -102,8 +101,12 @@ final class Delivery {
         try {
             extend(visibility);
         } finally {
-            firstExtension.complete(null);
+            onRenewalAttempted();
         }
+    }
+
+    void onRenewalAttempted() {
+        firstExtension.complete(null);
     }
 
     void extend(Duration time) {
@@ -112,11 +115,19 @@ final class Delivery {
             extension.accept(time);
         } catch (HoldfastException e) {
             if (e.code().equals("stale-receipt")) {
-                isStale = true;
-                lose();
+                onStale();
             }
             throw e;
         }
+        onExtended(requested);
+    }
+
+    void onStale() {
+        isStale = true;
+        lose();
+    }
+
+    void onExtended(Wait requested) {
         synchronized (this) {
             hidden = requested;
         }

@@ -197,6 +197,15 @@ public final class MessageQueue {
         return new Prefetcher(() -> this, background, messages, batchSize);
     }
 
+    /** Extends up to {@value #BATCH_MAX} messages in one request, and returns their outcomes. */
+    List<JsonObject> extend(List<ReceivedMessage> messages, Duration visibility) {
+        var extensions = messages.stream()
+                .map(message -> Map.of("receipt", message.receipt(), "visibility", Request.duration(visibility)))
+                .toList();
+        var request = Request.post(endpoint.path("/settle"), Map.of("extends", extensions));
+        return endpoint.send(request.inBulkhead("settlements")).json().objects("outcomes");
+    }
+
     /** Releases messages in as few requests as possible, ignoring those whose delivery has already ended. */
     void release(List<ReceivedMessage> messages) {
         for (var part : BatchParts.of(

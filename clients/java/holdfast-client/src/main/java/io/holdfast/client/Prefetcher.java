@@ -281,7 +281,7 @@ public final class Prefetcher implements AutoCloseable {
     private void fetch(MessageQueue queue, List<ReceivedMessage> done, int batches, Duration poll) {
         try {
             var messages = queue.acknowledgeAndReceive(done, batches * batchSize, batchSize == 1, poll);
-            messages.forEach(ReceivedMessage::beginPrefetch);
+            PrefetchRenewal.start(queue, messages);
             locked(() -> onReceived(batches, messages));
         } catch (HoldfastException e) {
             onFailed(batches, e.code().equals("queue-unknown") && source.onMissing(queue) ? null : e);

@@ -17,9 +17,9 @@ public final class ReceivedMessage {
     private static final int REASON_MAX = 255;
 
     final MessageQueue queue;
+    final Delivery delivery;
     private final JsonObject message;
     private final Content body;
-    private final Delivery delivery;
     private volatile boolean isSettled;
 
     ReceivedMessage(MessageQueue queue, JsonObject message, long sentNanos) {
@@ -133,10 +133,6 @@ public final class ReceivedMessage {
      */
     public boolean isLost() {
         return delivery.isLost();
-    }
-
-    void beginPrefetch() {
-        delivery.beginPrefetch();
     }
 
     /** Returns whether the message is still hidden from other consumers. */

@@ -115,6 +115,20 @@ class PrefetcherTest extends FakeNodeFixture {
     }
 
     @Test
+    void messagesOfOneReceiveAreExtendedTogetherUntilTheyAreLost() throws InterruptedException {
+        var outcomes = List.of(Map.of("outcome", "stale"), Map.of("outcome", "done"));
+        node.on("/settle", call -> Answer.json(200, Map.of("outcomes", outcomes)));
+        var visibility = Duration.ofMillis(300);
+        deliver(message("a"), message("b", visibility), message("c", visibility));
+        try (var prefetcher = jobs.prefetch(2)) {
+            prefetcher.receive(HOUR);
+            eventually(() -> node.calls("/receipts/c").size() >= 2);
+            assertTrue(wasSent("extends", "\"b\"", "\"c\""));
+            assertEquals(List.of(), node.calls("/receipts/b"));
+        }
+    }
+
+    @Test
     void batchWithALostMessageIsReleasedAsAWhole() throws InterruptedException {
         node.on("/receipts/b", call -> Answer.problem(410, "stale-receipt"));
         onReceive = () -> Waits.sleep(20);
