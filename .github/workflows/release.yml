@@ -28,7 +28,7 @@ jobs:
       - name: Check the secrets before anything is published
         if: env.COMPLETE != 'true'
         env:
-          COMPLETE: ${{ secrets.CENTRAL_USERNAME != '' && secrets.CENTRAL_PASSWORD != '' && secrets.GPG_PRIVATE_KEY != '' && secrets.NPM_TOKEN != '' }}
+          COMPLETE: ${{ secrets.CENTRAL_USERNAME != '' && secrets.CENTRAL_PASSWORD != '' && secrets.GPG_PRIVATE_KEY != '' }}
         run: |
           echo "::error::A secret is missing; add those that docs/internals/releasing.md lists"
           exit 1
@@ -143,21 +143,30 @@ jobs:
     needs: build
     runs-on: ubuntu-24.04
     timeout-minutes: 20
+    permissions:
+      id-token: write
     steps:
       - uses: actions/download-artifact@v4
         with:
           name: release
       - uses: actions/setup-node@v4
         with:
-          node-version: 22
-      - name: Publish to the default registry
-        run: |
-          registry=$(npm config get registry)
-          npm config set "${registry#https:}:_authToken" "$NODE_AUTH_TOKEN"
-          npm publish ./npm/*.tgz --tag "$CHANNEL"
+          # Trusted publishing requires npm 11.5.1.
+          node-version: 24
+      - name: Publish as a trusted publisher
         env:
           CHANNEL: ${{ contains(github.ref_name, '-') && 'next' || 'latest' }}
-          NODE_AUTH_TOKEN: ${{ secrets.NPM_TOKEN }}
+        run: |
+          # The owner publishes the first version, because only an existing package can have a trusted publisher.
+          if [ -n "$(npm view "holdfast-client@${GITHUB_REF_NAME#v}" version 2>/dev/null)" ]; then
+            echo "::notice::This version is already on npm"
+            exit
+          fi
+          tar -xzf npm/*.tgz
+          cd package
+          # The registry compares this with the repository of the workflow.
+          npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
+          npm publish --ignore-scripts --tag "$CHANNEL"
 
   site:
     needs: downloads
