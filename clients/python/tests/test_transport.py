@@ -8,7 +8,7 @@ from contextlib import asynccontextmanager, suppress
 import pytest
 from support import TIMEOUT
 
-from holdfast_client import AsyncHoldfast, OutcomeUnknownError, UnavailableError
+from holdfast_client import AsyncHoldfast, HoldfastError, OutcomeUnknownError, UnavailableError
 from holdfast_client._config import Config
 from holdfast_client._http import Endpoint, _Codec
 from holdfast_client._transport import Lane, Request, Transport
@@ -17,7 +17,9 @@ HEAD = b"HTTP/1.1 200 OK\r\nHoldfast-Node: n1\r\n"
 
 
 @asynccontextmanager
-async def serve(respond: Callable[[bytes], Awaitable[object]]) -> AsyncIterator[tuple[str, list[object]]]:
+async def serve(
+    respond: Callable[[bytes], Awaitable[object]], response_head: bytes = HEAD
+) -> AsyncIterator[tuple[str, list[object]]]:
     """Provides the URL and the connections of a server that maps the body of each request to JSON."""
     connections: list[object] = []
 
@@ -27,7 +29,7 @@ async def serve(respond: Callable[[bytes], Awaitable[object]]) -> AsyncIterator[
             while head := await reader.readuntil(b"\r\n\r\n"):
                 length = int(head.partition(b"Content-Length:")[2].partition(b"\r")[0] or 0)
                 body = json.dumps(await respond(await reader.readexactly(length))).encode()
-                writer.write(HEAD + b'ETag: "1"\r\nContent-Length: %d\r\n\r\n%s' % (len(body), body))
+                writer.write(response_head + b'ETag: "1"\r\nContent-Length: %d\r\n\r\n%s' % (len(body), body))
         writer.close()
 
     server = await asyncio.start_server(on_connection, "127.0.0.1")
@@ -69,6 +71,22 @@ def test_burst_takes_turns_with_other_requests(lane: Lane, busy: str, other: str
 
     asyncio.run(main())
     assert bodies.index(b"1") == 2
+
+
+def test_lasting_rejection_is_not_reported_as_a_lost_majority() -> None:
+    head = HEAD.replace(b"200 OK", b"429 Too Many Requests") + b"Retry-After: 3600\r\n"
+
+    async def main() -> None:
+        async with (
+            serve(lambda _: asyncio.sleep(0, {"code": "queue-full", "detail": "no room"}), head) as (url, _),
+            AsyncHoldfast(url, request_timeout=TIMEOUT) as client,
+        ):
+            await client.queue("q").send("x")
+
+    with pytest.raises(UnavailableError, match=r"no room$") as raised:
+        asyncio.run(main())
+    assert isinstance(raised.value.__cause__, HoldfastError)
+    assert (raised.value.code, raised.value.__cause__.code) == ("unavailable", "queue-full")
 
 
 def test_outage_fails_waiting_calls_without_sending_them() -> None:

@@ -75,6 +75,7 @@ interface Failure {
   detail: string;
   misconfigured?: boolean;
   retryAfter?: number;
+  cause?: HoldfastError;
 }
 
 /** A result, a final rejection, or a failure to retry. */
@@ -124,23 +125,23 @@ export class Transport {
     const timeout = Math.min(request.timeout ?? Infinity, this.#config.timeout);
     const closed = request.afterClose ? undefined : this.#open.signal;
     const call: Call = { request, timeout, deadline: now() + timeout + (request.wait ?? 0), signal, closed };
-    let detail = "the requests ahead of it got no response";
+    let failure: Failure = { detail: "the requests ahead of it got no response" };
     let admitted = false;
     try {
       for (let backoff = 50; ; backoff = Math.min(2 * backoff, 1000)) {
         if (!admitted) call.deadline += await lane.enter(lineOf(request), signal);
         admitted = true;
         throwIfEnded(call);
-        if (!hasTime(call)) throw giveUp(request, detail, false);
+        if (!hasTime(call)) throw giveUp(request, failure);
         const outcome = await this.#tryNodes(call);
         if (!("detail" in outcome)) {
           lane.progressAt = now();
           if (outcome instanceof HoldfastError) throw outcome;
           return outcome;
         }
-        detail = outcome.detail;
+        failure = outcome;
         const delay = backoff * (0.5 + Math.random()) + (outcome.retryAfter ?? 0);
-        if (outcome.misconfigured || !hasTime(call, delay)) throw giveUp(request, detail, !!outcome.misconfigured);
+        if (outcome.misconfigured || !hasTime(call, delay)) throw giveUp(request, failure);
         // A request that may have taken effect keeps its place, to be repeated while the nodes remember its key.
         if (!request.uncertain) {
           admitted = false;
@@ -163,20 +164,20 @@ export class Transport {
     const { request, timeout, deadline, signal, closed } = call;
     request.sent ??= now();
     let misconfigured = 0;
-    let detail = "";
+    let failure: Failure = { detail: "" };
     for (const node of this.#order(request.route)) {
       // A frozen node accepts connections, so an attempt must leave time for the others.
       const scope = new ResponseScope(Math.min(timeout / 3, deadline - now()) + (request.wait ?? 0), signal, closed);
       const outcome = await this.#attempt(node, request, scope.signal).finally(() => scope.dispose());
       if (!("detail" in outcome)) return outcome;
       throwIfEnded(call);
-      detail = `${node.url} ${outcome.detail}`;
-      if (outcome.retryAfter) return { ...outcome, detail };
+      failure = { ...outcome, detail: `${node.url} ${outcome.detail}` };
+      if (outcome.retryAfter) return failure;
       if (outcome.misconfigured) misconfigured++;
       node.failedAt = now();
       if (!hasTime(call)) break;
     }
-    return { detail, misconfigured: misconfigured === this.#nodes.length };
+    return { ...failure, misconfigured: misconfigured === this.#nodes.length };
   }
 
   /** Prefers the route's leader, or else a node that may turn out to be it. */
@@ -287,22 +288,25 @@ function classify(node: Node, request: Request, reply: Reply): Outcome {
   }
   if (problem.code && request.accept?.includes(problem.code)) return { ...reply, code: problem.code };
   const detail = `responded: ${problem.detail}`;
+  const cause = fromProblem({ ...problem, status });
   if (status === 429 && /^\d+$/.test(header("Retry-After") ?? "") && !header("Idempotency-Replayed")) {
-    return { detail, retryAfter: 1000 * Number(header("Retry-After")) };
+    return { detail, cause, retryAfter: 1000 * Number(header("Retry-After")) };
   }
   if (TRANSIENT.includes(status) || (status >= 500 && !name)) {
     request.uncertain ||= status >= 500 && !(status === 503 && name);
-    return { detail };
+    return name ? { detail, cause } : { detail };
   }
-  if (name || [400, 413, 414, 429, 431].includes(status)) return fromProblem({ ...problem, status });
+  if (name || [400, 413, 414, 429, 431].includes(status)) return cause;
   request.uncertain ||= status < 300;
   return { detail, misconfigured: true };
 }
 
-function giveUp({ method, path, uncertain }: Request, detail: string, misconfigured: boolean): Error {
+function giveUp({ method, path, uncertain }: Request, { detail, misconfigured, cause }: Failure): Error {
   const message = `${method} ${path} failed: ${detail}`;
   // An unused session expires harmlessly.
   if (uncertain && method !== "GET" && path !== "sessions") return new OutcomeUnknownError(message);
   if (misconfigured) return new ConfigurationError(`${message}; check the addresses and certificates`);
-  return new UnavailableError(`${message}; check that a majority of the nodes is running`);
+  // A problem such as a full queue names its own remedy.
+  if (cause && !["no-leader", "outcome-unknown"].includes(cause.code)) return new UnavailableError(message, { cause });
+  return new UnavailableError(`${message}; check that a majority of the nodes is running`, cause && { cause });
 }

@@ -5,7 +5,7 @@ import { getEventListeners, once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { test } from "node:test";
-import { BatchError, ClosedError, Holdfast } from "holdfast-client";
+import { BatchError, ClosedError, Holdfast, HoldfastError, UnavailableError } from "holdfast-client";
 
 const url = "http://node";
 
@@ -34,6 +34,23 @@ test("a wrong address fails even unlimited calls", async () => {
   await once(server.close(), "close");
   await assert.rejects(client.lock("a"), /ConfigurationError.*ECONNREFUSED/);
 });
+
+for (const [status, code, requestTimeout] of [
+  [429, "queue-full", "2m"],
+  [503, "store-unreachable", "2s"],
+  [503, "no-leader", "2s"],
+] as const) {
+  test(`a timeout has ${code} as its cause`, async () => {
+    const headers = { "Holdfast-Node": "n1", "Content-Type": "application/problem+json", "Retry-After": "3600" };
+    const fetch = async () => Response.json({ code, detail: "rejected" }, { status, headers });
+    await using client = new Holdfast({ url, fetch, requestTimeout });
+    const queue = client.queue("a");
+    const error = await queue.send("x").catch((thrown) => thrown);
+    assert(error instanceof UnavailableError && error.cause instanceof HoldfastError);
+    assert.deepEqual([error.code, error.cause.code], ["unavailable", code]);
+    assert.equal(error.message.includes("majority"), code === "no-leader");
+  });
+}
 
 test("a closed client refuses calls", async () => {
   const client = answering(() => ({}));

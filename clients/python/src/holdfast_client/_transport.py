@@ -112,6 +112,7 @@ class _Failure(NamedTuple):
     detail: str
     misconfigured: bool = False
     retry_after: float = 0
+    problem: HoldfastError | None = None
 
 
 class _ConnectError(Exception):
@@ -150,11 +151,11 @@ class Transport:
     async def _retry(self, request: Request, slot: Slot) -> Response:
         timeout = min(request.timeout, self._config.timeout)
         deadline = monotonic() + timeout + request.wait
-        backoff, detail = 0.05, "no node served the requests ahead of it"
+        backoff, failure = 0.05, _Failure("no node served the requests ahead of it")
         while True:
             deadline += await slot.acquire()
             if deadline - monotonic() < timeout / 10:
-                raise _give_up(request, detail, misconfigured=False)
+                raise _give_up(request, failure, misconfigured=False) from failure.problem
             request.sent = request.sent or monotonic()
             misconfigured = True
             for node in self._order(request.route):
@@ -162,7 +163,7 @@ class Transport:
                 outcome = await self._attempt(node, request, min(timeout / 3, deadline - monotonic()) + request.wait)
                 if isinstance(outcome, Response):
                     return outcome
-                failure, detail = outcome, f"{node.url} {outcome.detail}"
+                failure = outcome._replace(detail=f"{node.url} {outcome.detail}")
                 misconfigured &= failure.misconfigured
                 if failure.retry_after:
                     break
@@ -174,7 +175,7 @@ class Transport:
             pause = failure.retry_after + backoff * random.uniform(0.5, 1.5)
             # An attempt with hardly any time would only make the outcome uncertain.
             if misconfigured or deadline - monotonic() - pause < timeout / 10:
-                raise _give_up(request, detail, misconfigured)
+                raise _give_up(request, failure, misconfigured) from failure.problem
             if failure.retry_after and not request.uncertain:  # a full queue must not hold up other calls
                 slot.release()
             await asyncio.sleep(pause)
@@ -320,21 +321,24 @@ def _classify(node: _Node, request: Request, response: Response) -> Response | _
         return response
     detail = f"responded: {error}"
     if status == 429 and headers.get("retry-after", "").isdecimal() and "idempotency-replayed" not in headers:
-        return _Failure(detail, retry_after=int(headers["retry-after"]))
+        return _Failure(detail, retry_after=int(headers["retry-after"]), problem=error)
     if status in TRANSIENT or (status >= 500 and not from_node):
         request.uncertain |= status >= 500 and not (status == 503 and from_node)
-        return _Failure(detail)
+        return _Failure(detail, problem=error if from_node else None)
     if from_node or status in (400, 413, 414, 429, 431):
         raise error
     request.uncertain |= status < 300
     return _Failure(detail, misconfigured=True)
 
 
-def _give_up(request: Request, detail: str, misconfigured: bool) -> HoldfastError:
-    message = f"{request.method} {request.path} failed: {detail}"
+def _give_up(request: Request, failure: _Failure, misconfigured: bool) -> HoldfastError:
+    message = f"{request.method} {request.path} failed: {failure.detail}"
     # An unused session expires harmlessly.
     if request.uncertain and request.method != "GET" and request.path != "sessions":
         return OutcomeUnknownError(f"{message}; it may have taken effect, so check the state", "outcome-unknown")
     if misconfigured:
         return ConfigurationError(f"{message}; check the addresses and certificates", "unavailable")
+    # A problem such as a full queue names its own remedy.
+    if failure.problem and failure.problem.code not in ("no-leader", "outcome-unknown"):
+        return UnavailableError(message, "unavailable")
     return UnavailableError(f"{message}; check that a majority of the nodes is running", "unavailable")

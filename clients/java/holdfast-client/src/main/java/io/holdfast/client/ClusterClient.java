@@ -119,6 +119,10 @@ final class ClusterClient implements AutoCloseable {
     }
 
     ClusterUnavailableException unavailable(String message, Throwable cause) {
+        // A problem such as a full queue names its own remedy.
+        if (cause instanceof HoldfastException problem && !ISOLATION_CODES.contains(problem.code())) {
+            return new ClusterUnavailableException(message, cause);
+        }
         return new ClusterUnavailableException(
                 message + "; check that the addresses " + nodes + " are correct and that a majority is running", cause);
     }

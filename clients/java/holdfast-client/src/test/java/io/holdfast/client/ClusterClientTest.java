@@ -143,6 +143,17 @@ class ClusterClientTest {
     }
 
     @Test
+    void lastingRejectionIsNotReportedAsALostMajority() {
+        var full = Answer.problem(429, "queue-full").with("Retry-After", "3600");
+        first.on(CHANGE, call -> full);
+        second.on(CHANGE, call -> full);
+        var request = change().readOnly().within(SHORT_LIMIT);
+        var failure = assertThrows(ClusterUnavailableException.class, () -> cluster.send(request));
+        assertEquals("queue-full", ((HoldfastException) failure.getCause()).code());
+        assertTrue(failure.getMessage().endsWith("the detail of queue-full"), failure.getMessage());
+    }
+
+    @Test
     void replayedRejectionIsFinal() {
         var full = Answer.problem(429, "queue-full").with("Retry-After", "1");
         first.on(CHANGE, full.with("Idempotency-Replayed", "true"));
