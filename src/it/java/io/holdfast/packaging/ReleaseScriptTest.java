@@ -25,7 +25,7 @@ class ReleaseScriptTest {
                 ".gitattributes .gitignore packages/release cli src/main/filtered"
                         + " README.md docs/guides docs/reference docs/start packages/build-image Dockerfile docker"
                         + " k8s/chart/*.yaml pom.xml clients/java/pom.xml clients/java/*/pom.xml"
-                        + " clients/python/pyproject.toml clients/typescript/package*.json");
+                        + " clients/python/pyproject.toml clients/typescript/package*.json clients/*/README.md");
         repository.output("""
                 stub() { printf '#!/usr/bin/env bash\\n%s\\n' "$2" >"$1"; chmod +x "$1"; }
                 mkdir ~/bin site
@@ -88,6 +88,20 @@ class ReleaseScriptTest {
                 .contains("<connection>scm:git:https://example.org/holdfast</connection>", "<developers>");
         assertThat(repository.output("tar -xOzf target/dist/*/*-source.tar.gz --wildcards '*/values.yaml'"))
                 .contains("repository: example.org/images/holdfast");
+    }
+
+    @Test
+    void readmesOfThePackagesLinkToThePublishedSources() throws Exception {
+        repository.output("""
+                echo 'case $* in pack*|-m*) cat README.md >>~/packed ;; esac' | tee -a ~/bin/npm ~/bin/python3
+                HOLDFAST_SOURCE_URL=https://example.org/holdfast packages/release 1.2.0-RC1
+                """);
+
+        var tree = "](https://example.org/holdfast/blob/" + repository.output("git rev-parse HEAD");
+        assertThat(repository.output("cat ~/packed"))
+                .contains(tree + "/docs/guides/django.md)", tree + "/docs/guides/nestjs.md)")
+                .contains(tree + "/clients/conformance/README.md)")
+                .doesNotContain("](..");
     }
 
     @ParameterizedTest
