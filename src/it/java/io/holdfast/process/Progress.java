@@ -6,6 +6,7 @@ public final class Progress {
     private Progress() {}
 
     public static void report(String progress) {
-        System.out.printf("PROGRESS %tT %s%n", System.currentTimeMillis(), progress);
+        // printf writes in pieces, between which Surefire's stream admits the lines of other threads.
+        System.out.println("PROGRESS %tT %s".formatted(System.currentTimeMillis(), progress));
     }
 }
