@@ -195,13 +195,15 @@ final class NaiveSchedules {
             return;
         }
         assertThat(entry.instants).as("earlier occurrences").allMatch(instant -> instant < plan.occurrence());
+        if (overlaps(firing.id())) {
+            entry.add(SkipReason.OVERLAP, plan.occurrence());
+            return;
+        }
         var shard = shards.get(firing.id().shard());
         var fate = firing.message() == null
                 ? SendOutcome.QUEUE_FULL
                 : shard.check(number, firing.message()).fate();
-        if (overlaps(firing.id())) {
-            entry.add(SkipReason.OVERLAP, plan.occurrence());
-        } else if (fate == SendOutcome.SENT) {
+        if (fate == SendOutcome.SENT) {
             entry.message = shard.accept(number, firing.message()).message();
             entry.messageAt = plan.occurrence();
             entry.add(null, plan.occurrence());

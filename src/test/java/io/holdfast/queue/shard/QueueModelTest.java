@@ -55,7 +55,8 @@ class QueueModelTest {
 
     @Test
     void schedulesMatchTheReferenceModel() {
-        Seeds.count(30).thorough(200).soak(200_000).forEach(seed -> {
+        // Seed 31 skips an overlapping occurrence whose message would not fit.
+        Seeds.count(30).including(31).thorough(200).soak(200_000).forEach(seed -> {
             var random = new SeededRandom(seed);
             var paging = seed % 2 == 0 ? BacklogPaging.Size.USUAL : new BacklogPaging.Size(0, 1);
             CommandShrinker.run(
