@@ -68,6 +68,16 @@ test_outcomes() {
     /<testcase .*\/>$|<\/testcase>/ { print outcome, test, why }' {} + 2>/dev/null
 }
 
+# Keeps three failures of each class, because one cause can fail hundreds of tests. Shortens only messages that are
+# longer than a list of actions to replay.
+abridge_failures() {
+  awk -F '\t' -v OFS='\t' '
+    $1 != "failed" { print; next }
+    { class = $2; sub(/#.*/, "", class) }
+    ++count[class] <= 3 { print $1, $2, (length($3) > 1000 ? substr($3, 1, 300) "..." : $3) }
+    END { for (class in count) if (count[class] > 3) print "failed", count[class] - 3 " more in " class, "see the log" }'
+}
+
 record() { # result, description
   case $1 in
     passed) passed=$((passed + 1)) ;;
@@ -117,7 +127,7 @@ run_step() {
       skipped) result=SKIPPED why="$why; $(remedy_for_skip "$why")" ;;
     esac
     details="$details"$'\n'"        $outcome $test: $why"
-  done < <(sort -u "$OUTCOMES")
+  done < <(sort -u "$OUTCOMES" | abridge_failures)
   [ "$result/$any_passed" != SKIPPED/yes ] || result=PARTIAL
   case $code/$5 in
     0/*) ;;

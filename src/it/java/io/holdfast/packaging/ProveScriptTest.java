@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -100,6 +102,19 @@ class ProveScriptTest {
         assertThat(run.exitCode()).isOne();
         assertThat(home.resolve("calls"))
                 .hasContent("--check -Dholdfast.kubeconfig=/kind\n-Dholdfast.kubeconfig=/kind");
+    }
+
+    @Test
+    void oneCauseOfManyFailuresDoesNotFloodTheTerminal() throws Exception {
+        var failure = SKIPPED.replace("<skipped", "<error").replace("System property", "x".repeat(2_000));
+        var report = IntStream.range(0, 50)
+                .mapToObj(number -> failure.replace("waits", "waits" + number))
+                .collect(Collectors.joining());
+
+        assertThat(prove("faults", report + failure.replace("PauseIT", "StaleReadIT"))
+                        .output())
+                .contains("failed PauseIT#waits0", "47 more in PauseIT", "failed StaleReadIT#waits")
+                .hasSizeLessThan(5_000);
     }
 
     @Test
