@@ -45,13 +45,13 @@ public final class EmbeddedNode {
         });
     }
 
-    /** Whether tests embed the nodes that need no process; {@code -Dholdfast.nodes=processes} turns that off. */
+    /** Whether tests embed the nodes that need no process; {@code -Dtest.nodes=processes} turns that off. */
     public static boolean isEnabled() {
-        return switch (System.getProperty("holdfast.nodes", "embedded")) {
+        return switch (System.getProperty("test.nodes", "embedded")) {
             case "embedded" -> true;
             case "processes" -> false;
             case String other ->
-                throw new IllegalArgumentException("holdfast.nodes must be embedded or processes, not '" + other + "'");
+                throw new IllegalArgumentException("test.nodes must be embedded or processes, not '" + other + "'");
         };
     }
 

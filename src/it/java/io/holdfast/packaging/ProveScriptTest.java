@@ -132,7 +132,7 @@ class ProveScriptTest {
                     .contains("deadline: " + tier.getValue() + " s", "passed  operator actions", " 0 failed");
         }
         assertThat(Files.readAllLines(home.resolve("maven-calls")))
-                .allMatch(call -> call.contains("-Dholdfast.nodes=processes"));
+                .allMatch(call -> call.contains("-Dtest.nodes=processes"));
     }
 
     @Test

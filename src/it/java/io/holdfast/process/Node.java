@@ -253,7 +253,6 @@ final class Node {
         if (running() instanceof ProcessRun process) {
             return process;
         }
-        throw new IllegalStateException(
-                name + " is embedded: use ClusterPlan.asProcesses, or -Dholdfast.nodes=processes");
+        throw new IllegalStateException(name + " is embedded: use ClusterPlan.asProcesses, or -Dtest.nodes=processes");
     }
 }

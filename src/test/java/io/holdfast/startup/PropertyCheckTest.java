@@ -151,6 +151,22 @@ class PropertyCheckTest {
         }
     }
 
+    /** Servers inside a test's JVM see its system properties. */
+    @Test
+    void noOptionOfTheTestsIsMistakenForASetting() {
+        var option = Pattern.compile("-D(holdfast\\.[a-z.-]+)=");
+        var names = Stream.of("prove", ".ci", "docs/internals")
+                .flatMap(PropertyCheckTest::files)
+                .flatMap(file -> option.matcher(text(file)).results())
+                .map(match -> match.group(1))
+                .distinct();
+
+        assertThat(names).isNotEmpty().allSatisfy(name -> {
+            var findings = check(new MapPropertySource("systemProperties", Map.of(name, "1")));
+            assertThat(findings.errors()).isEmpty();
+        });
+    }
+
     private static Stream<Path> files(String folder) {
         try (var all = Files.walk(Path.of(folder))) {
             return all.filter(Files::isRegularFile).toList().stream();
