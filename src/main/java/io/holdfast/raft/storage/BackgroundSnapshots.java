@@ -123,9 +123,12 @@ public final class BackgroundSnapshots {
         requests.decrementAndGet();
     }
 
-    /** Whether a snapshot was requested or is being written; thread-safe. */
+    /**
+     * Whether a request is unanswered or a snapshot is being written; thread-safe. A postponed snapshot does not count:
+     * in an idle group, only another request can start it.
+     */
     public boolean isUnderWay() {
-        if (wanted) {
+        if (requests.get() > 0) {
             return true;
         }
         var running = round;

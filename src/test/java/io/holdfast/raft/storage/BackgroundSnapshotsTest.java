@@ -94,6 +94,27 @@ class BackgroundSnapshotsTest {
         }
     }
 
+    /** In an idle group, only another request can start it. */
+    @Test
+    void aPostponedSnapshotIsNotUnderWay() throws IOException {
+        try (var disk = open(Files.createDirectory(data.resolve("group")))) {
+            var storage = new SnapshotStorage(false);
+            storage.init(disk);
+            var snapshots = snapshots(LOCKS, storage, (_, _) -> {});
+            snapshots.loaded(4);
+            storage.noteSending(4);
+
+            snapshots.want();
+            assertThat(snapshots.isUnderWay()).isTrue();
+            snapshots.take(null, Replicas.of(List.of(LOCKS)), TermIndex.valueOf(1, 5));
+            snapshots.answered();
+
+            assertThat(snapshots.isUnderWay()).isFalse();
+            snapshots.close();
+            assertThat(snapshots.last()).isEqualTo(4);
+        }
+    }
+
     /** A store that stayed frozen would crash the node at the next snapshot. */
     @Test
     void aSnapshotThatFailsAtOnceUnfreezesTheStore() throws IOException {
