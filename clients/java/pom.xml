@@ -314,7 +314,7 @@
 
         <!--
             Fails the build if a library breaks the source or binary compatibility of its public API. Each baseline is the
-            module's jar from release 0.1.0-M4. To record a new release, run "package" on its commit and copy each
+            module's jar from release 0.1.0-M5. To record a new release, run "package" on its commit and copy each
             library's jar to src/api/baseline.jar.
         -->
         <profile>
@@ -341,11 +341,6 @@
                                 <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
                                 <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
                                 <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-                                <!-- A new annotation element with a default is reported as an abstract method. -->
-                                <excludes>
-                                    <exclude>io.holdfast.spring.QueueListener#prefetch()</exclude>
-                                    <exclude>io.holdfast.spring.QueueListener#timeout()</exclude>
-                                </excludes>
                             </parameter>
                         </configuration>
                         <executions>
