@@ -18,6 +18,7 @@ final class ProxyFault {
     private final CountDownLatch healed = new CountDownLatch(1);
     private @Nullable URI frozen;
     private int hits;
+    private int skipped;
 
     ProxyFault(JsonNode step) {
         this.step = step;
@@ -43,6 +44,10 @@ final class ProxyFault {
                 : JsonPatterns.finds(step.path("match").asString(""), request)
                         && (response == null
                                 || JsonPatterns.finds(step.path("find").asString(""), response));
+        if (applies && skipped < step.path("skip").asInt(0)) {
+            skipped++;
+            return false;
+        }
         if (applies) {
             hits++;
             frozen = kind.equals("freeze") ? node : null;
