@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.fixture.Lane;
 import io.holdfast.testing.SpeedBound;
 import java.nio.file.Files;
@@ -71,6 +72,11 @@ class RollingUpgradeIT {
             System.out.printf("upgrade: %s%n", load);
             GAP.check(gap);
             assertThat(load.failures().keySet()).noneMatch(failure -> failure.contains("this version"));
+            Await.until(
+                    TIMEOUT,
+                    "the feature level of this build",
+                    () -> api.get("n1", "/cluster").path("featureLevel").asInt(),
+                    level -> level == FeatureBound.CURRENT);
             api.post("n1", "/queues/limited-n1-n1/pause", Map.of("group", "a"));
             assertThat(api.get("n2", "/queues/limited-n1-n1/groups?paused=true").findValuesAsString("group"))
                     .containsExactly("a");

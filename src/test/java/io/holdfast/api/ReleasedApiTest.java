@@ -43,7 +43,7 @@ class ReleasedApiTest {
                 .readTree(Files.readString(Path.of("docs", FILE)))
                 .path("components");
 
-        releasedDocument("49cf772")
+        releasedDocument(ReleasedVersion.LATEST)
                 .path("components")
                 .forEachEntry((kind, released) ->
                         assertThat(today.path(kind).propertyNames()).as(kind).containsAll(released.propertyNames()));
@@ -55,7 +55,7 @@ class ReleasedApiTest {
         var today = JsonMapper.shared()
                 .readTree(Files.readString(Path.of("docs", FILE)))
                 .path("paths");
-        for (var path : releasedDocument("49cf772").path("paths").properties()) {
+        for (var path : releasedDocument(ReleasedVersion.LATEST).path("paths").properties()) {
             path.getValue()
                     .forEachEntry((method, released) -> assertThat(
                                     today.path(path.getKey()).path(method).path("tags"))
