@@ -2,10 +2,13 @@ package io.holdfast.raft;
 
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroup;
+import io.holdfast.cluster.MembershipState;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.NodeRuntime;
+import io.holdfast.cluster.NodeStatus;
 import io.holdfast.cluster.NotLeaderException;
 import io.holdfast.cluster.OutcomeUnknownException;
+import io.holdfast.cluster.PeerState;
 import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.core.Command;
 import io.holdfast.core.IdempotencyKey;
@@ -228,6 +231,33 @@ final class LocalCluster implements AutoCloseable {
                                 .map(other -> raftNode(other).coordination().peer())
                                 .allMatch(raftNode(node).clusterMembership()::isAlive)),
                 this::describe);
+    }
+
+    /** Waits until the node registry lists all running nodes. */
+    void awaitRegistered() {
+        Eventually.until(
+                () -> {
+                    var registry = raftNode(awaitLeader()).clusterMembership().nodeRegistry();
+                    return running().stream().allMatch(node -> registry.row(node) != null);
+                },
+                this::describe);
+    }
+
+    /** Waits until the leader of the coordination group considers the node failed. */
+    void awaitFailed(String node) {
+        Eventually.until(
+                () -> status(node).map(NodeStatus::state).equals(Optional.of(PeerState.FAILED)), this::describe);
+    }
+
+    /** The node's standing according to the leader of the coordination group. */
+    MembershipState standing(String node) {
+        return status(node).map(NodeStatus::standing).orElse(MembershipState.UNKNOWN);
+    }
+
+    private Optional<NodeStatus> status(String node) {
+        return leader().view().nodes().stream()
+                .filter(status -> status.member().node().equals(node))
+                .findFirst();
     }
 
     RatisCoordinationGroup start(String node) {

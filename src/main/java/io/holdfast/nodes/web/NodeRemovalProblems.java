@@ -73,7 +73,7 @@ final class NodeRemovalProblems {
         return switch (reason) {
             case UNKNOWN_NODE ->
                 Problem.of(NODE_UNKNOWN, "there is no node " + node + " in the cluster, or it was removed already");
-            case BUSY -> changing("another node is being removed");
+            case BUSY -> changing("another node is being removed (add a node if that removal lacks a majority)");
             case LAST_NODE ->
                 Problem.of(TOO_FEW_VOTERS, node + " is the last node; stop it instead")
                         .with("left", 0);

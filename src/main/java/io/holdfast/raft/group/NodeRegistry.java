@@ -175,17 +175,10 @@ public final class NodeRegistry implements NodeRegions {
         return byName;
     }
 
-    /**
-     * Whether there are more nodes than replicas of a data group, so that each group must be assigned to some of them.
-     */
-    private boolean hasSurplusNodes() {
-        return hasRegistry && view().hasSurplusNodes();
-    }
-
     /** Whether the node, a voter or a data node, should host a replica of the group. */
     public boolean isAssigned(String group, String node) {
-        var nodes = assignedNodes(group);
-        return nodes == null ? LocalGroups.numberOf(group) < 0 || !hasSurplusNodes() : nodes.contains(node);
+        int number = LocalGroups.numberOf(group);
+        return number < 0 || !hasRegistry || view().isAssigned(number, node);
     }
 
     /** Replaces the known nodes with those reported by another node or by this node's own replica. */

@@ -58,6 +58,12 @@ public record RegistryView(
         return null;
     }
 
+    /** Whether the node, a voter or a data node, should host a replica of the data group. */
+    public boolean isAssigned(int group, String node) {
+        var nodes = assignedNodes(group);
+        return nodes == null ? !hasSurplusNodes() : nodes.contains(node);
+    }
+
     /** The peers that may have replicas of data groups: the voters, and the data nodes that were not removed. */
     public List<String> dataPeers() {
         var peers = new ArrayList<>(voters);

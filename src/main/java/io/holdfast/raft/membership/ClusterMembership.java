@@ -216,10 +216,14 @@ public final class ClusterMembership {
                 : group != null && RaftGroupStatuses.of(group, peerDirectory).ready();
     }
 
-    /** Whether a recent copy of the metadata shows that the cluster has enough voters. */
+    /** Whether a recent copy of the metadata shows that the cluster has enough voters that stay. */
     public boolean hasNoVacancy() {
         var recent = metadataCopy.recent();
-        return recent != null && recent.response().voters().size() >= voters;
+        return recent != null
+                && recent.response().voters().stream()
+                                .filter(peer -> !nodeRegistry.isLeaving(PeerDirectory.nodeOf(peer)))
+                                .count()
+                        >= voters;
     }
 
     /** The data groups that this node leads, as it reports them to others. */

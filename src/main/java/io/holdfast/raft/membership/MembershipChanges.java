@@ -5,13 +5,13 @@ import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.group.Reconfiguration;
-import io.holdfast.raft.group.ReplicationWatchdog;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerRequest.Part;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerResponse.Stage;
 import io.holdfast.raft.peer.UpgradeAgreement;
+import io.holdfast.raft.plan.AdmissionRules;
 import io.holdfast.raft.plan.TransferReason;
 import io.holdfast.raft.ratis.PeerContacts;
 import io.holdfast.raft.ratis.RatisServer;
@@ -22,7 +22,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -141,7 +140,11 @@ public final class MembershipChanges implements Reconfiguration {
                 return refusal;
             }
         }
-        if (current.size() >= voters
+        var led = LedGroups.of(group);
+        if (led == null) {
+            return new PeerResponse.Declined("the members of " + group.name() + " are about to change");
+        }
+        if (!AdmissionRules.hasVacancy(nodeRegistry.view(), led, voters)
                 || voterSelection.mustYield(asked.newcomer().node(), System.nanoTime() / 1_000_000)) {
             return new PeerResponse.Admission(Stage.FULL);
         }
@@ -153,11 +156,9 @@ public final class MembershipChanges implements Reconfiguration {
     private PeerResponse admitToData(
             RatisServer ratisServer, LocalGroup group, RaftServer.Division here, PeerRequest.Admit asked) {
         var newcomer = asked.newcomer();
-        if (nodeRegistry.isLeaving(newcomer.node())) {
-            return new PeerResponse.Declined(newcomer.node() + " is being removed");
-        }
-        if (!nodeRegistry.dataPeers().contains(newcomer.peer())) {
-            return new PeerResponse.Declined(newcomer.peer() + " is not a voter or a registered data node yet");
+        var refusal = AdmissionRules.replicaRefusal(nodeRegistry.view(), newcomer.peer());
+        if (refusal != null) {
+            return new PeerResponse.Declined(refusal);
         }
         if (!nodeRegistry.isAssigned(group.name(), newcomer.node())) {
             return nodeRegistry.assignedNodes(group.name()) == null
@@ -170,31 +171,7 @@ public final class MembershipChanges implements Reconfiguration {
         if (asked.term() > here.getInfo().getCurrentTerm()) {
             return startNewTerm(group, asked);
         }
-        var away = missing(group, here);
-        return away == null
-                ? add(ratisServer, group, List.copyOf(here.getRaftConf().getCurrentPeers()), newcomer)
-                : new PeerResponse.Declined(group.name() + " is waiting for " + away
-                        + "; adding a member now could leave it without a majority");
-    }
-
-    /**
-     * A remaining member that is unreachable; null if all are reachable, or the group is not assigned to particular
-     * nodes.
-     */
-    private @Nullable String missing(LocalGroup group, RaftServer.Division here) {
-        var assignedNodes = nodeRegistry.assignedNodes(group.name());
-        var heard = PeerContacts.of(here).stream()
-                .filter(contact -> contact.millis() < ReplicationWatchdog.CONTACT_MILLIS_MAX)
-                .map(PeerContacts.Contact::peer)
-                .toList();
-        return assignedNodes == null
-                ? null
-                : NodeRegistry.peers(here).stream()
-                        .filter(peer -> !peer.equals(here.getId().toString()) && !heard.contains(peer))
-                        .map(PeerDirectory::nodeOf)
-                        .filter(node -> assignedNodes.contains(node) && !nodeRegistry.isLeaving(node))
-                        .findFirst()
-                        .orElse(null);
+        return add(ratisServer, group, List.copyOf(here.getRaftConf().getCurrentPeers()), newcomer);
     }
 
     /**

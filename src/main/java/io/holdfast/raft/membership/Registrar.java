@@ -6,7 +6,6 @@ import io.holdfast.nodes.NodeCommand;
 import io.holdfast.nodes.NodeCommand.Enlist;
 import io.holdfast.nodes.NodeCommand.Locate;
 import io.holdfast.nodes.NodeRecord;
-import io.holdfast.nodes.NodeRecord.Status;
 import io.holdfast.nodes.NodeResult;
 import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.group.LocalGroup;
@@ -15,6 +14,7 @@ import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.UpgradeAgreement;
+import io.holdfast.raft.plan.AdmissionRules;
 import org.jspecify.annotations.Nullable;
 
 /** Enters nodes into the node registry, on the leader of the coordination group. */
@@ -55,14 +55,10 @@ public final class Registrar {
 
     /** Registers the peer and its addresses; returns null on success. */
     PeerResponse.@Nullable Declined enlist(Enlist newcomer) {
-        var leaving = nodeRegistry.rows().stream()
-                .filter(row -> row.standing() == Status.RETIRING)
-                .findFirst();
-        if (leaving.isPresent()) {
-            return new PeerResponse.Declined(
-                    leaving.get().node() + " is being removed; only one membership change can run at a time");
+        var refusal = AdmissionRules.registrationRefusal(nodeRegistry.view(), newcomer.node());
+        if (refusal != null) {
+            return new PeerResponse.Declined(refusal);
         }
-
         var known = nodeRegistry.row(newcomer.node());
         if (known != null && isDuplicate(known, newcomer)) {
             return new PeerResponse.Declined(

@@ -6,9 +6,12 @@ import io.holdfast.raft.group.RegistryView;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.plan.MembershipAction.UpdateRegistry;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +24,7 @@ public final class ReplicaAssigner {
 
     static Optional<MembershipAction> next(MembershipView view) {
         var registry = view.registry();
-        if (view.dataGroups().isEmpty() || (registry.assignedNodes(0) == null && !registry.hasSurplusNodes())) {
+        if (view.dataGroups().isEmpty() || !needsAssignments(view)) {
             return Optional.empty();
         }
         var nodes = candidates(registry, view.settings().voters());
@@ -39,7 +42,76 @@ public final class ReplicaAssigner {
                         : Optional.empty();
             }
         }
-        return Optional.empty();
+        return IntStream.range(0, after.size())
+                .mapToObj(number -> substitute(view, number, after.get(number), nodes))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    private static boolean needsAssignments(MembershipView view) {
+        return view.registry().assignedNodes(0) != null
+                || view.registry().hasSurplusNodes()
+                || hasAbandonedReplica(view);
+    }
+
+    /**
+     * Whether a group still contains a node that lost its disk, and whose vote went to another node meanwhile. Only an
+     * assignment removes that member.
+     */
+    private static boolean hasAbandonedReplica(MembershipView view) {
+        var registry = view.registry();
+        var holders = registry.dataPeers().stream().map(PeerDirectory::nodeOf).toList();
+        return registry.voters().size() >= view.settings().voters()
+                && IntStream.range(0, view.dataGroups().size())
+                        .mapToObj(number -> reportedPeers(view, number))
+                        .flatMap(List::stream)
+                        .map(PeerDirectory::nodeOf)
+                        .anyMatch(node -> !holders.contains(node) && !registry.isLeaving(node));
+    }
+
+    /**
+     * Assigns a running node in place of a failed one, if a leaving member could otherwise not be removed: because the
+     * majority depends on it, or because no assigned node can take over as the leader.
+     */
+    private static Optional<MembershipAction> substitute(
+            MembershipView view, int number, List<String> assigned, List<String> candidates) {
+        var peers = reportedPeers(view, number);
+        var members = peers.stream().map(PeerDirectory::nodeOf).toList();
+        boolean lacksMajority = !hasStayingMajority(view, peers);
+        if (members.stream().noneMatch(view.registry()::isLeaving)
+                || (!lacksMajority && assigned.stream().anyMatch(view::isAlive))) {
+            return Optional.empty();
+        }
+        // A failed member keeps its replica if a failed node without one can be dropped instead.
+        var failed = assigned.stream().filter(node -> !view.isAlive(node)).min(Comparator.comparing(members::contains));
+        var running = view.registry().rows().stream()
+                .filter(row -> !lacksMajority || !peers.contains(row.peer()))
+                .map(NodeRecord::node)
+                .filter(node -> view.isAlive(node) && candidates.contains(node) && !assigned.contains(node))
+                .findFirst();
+        if (failed.isEmpty() || running.isEmpty()) {
+            return Optional.empty();
+        }
+        var nodes = new ArrayList<>(assigned);
+        nodes.set(nodes.indexOf(failed.get()), running.get());
+        return Optional.of(new UpdateRegistry(new Allot(number, nodes)));
+    }
+
+    /** Whether most of the peers that are not leaving are alive. The previous peer of a replaced disk is not. */
+    private static boolean hasStayingMajority(MembershipView view, List<String> peers) {
+        var staying = peers.stream()
+                .filter(peer -> !view.registry().isLeaving(PeerDirectory.nodeOf(peer)))
+                .toList();
+        long running = staying.stream()
+                .filter(view.registry().dataPeers()::contains)
+                .filter(peer -> view.isAlive(PeerDirectory.nodeOf(peer)))
+                .count();
+        return 2 * running > staying.size();
+    }
+
+    /** The group's peers according to its leader; empty if no leader is known. */
+    private static List<String> reportedPeers(MembershipView view, int number) {
+        return Objects.requireNonNullElse(view.dataGroups().get(number).reported(), List.of());
     }
 
     /** The nodes of each data group; null while a group is moving, or its nodes are unknown. */

@@ -18,7 +18,10 @@ public record VoterCandidates(RegistryView registry, Predicate<String> isAlive) 
 
     /** Whether a running node is better located for a free place than this one. */
     public boolean hasBetterThan(String node) {
-        var voters = registry.voters().stream().map(PeerDirectory::nodeOf).toList();
+        var voters = registry.voters().stream()
+                .map(PeerDirectory::nodeOf)
+                .filter(voter -> !registry.isLeaving(voter))
+                .toList();
         var domains = domains();
         return nodes().stream().anyMatch(other -> domains.cost(other, voters) < domains.cost(node, voters));
     }

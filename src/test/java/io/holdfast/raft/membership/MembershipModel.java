@@ -11,8 +11,9 @@ import io.holdfast.nodes.NodeRecord.Status;
 import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.group.RegistryView;
 import io.holdfast.raft.group.ReplicationWatchdog;
-import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.plan.AdmissionRules;
 import io.holdfast.raft.plan.LedGroup;
+import io.holdfast.raft.plan.LedGroup.Peer;
 import io.holdfast.raft.plan.MembershipView;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,20 +25,22 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
-/** The true state of a simulated cluster: the real node registry, and a model of elections and admissions. */
+/** The true state of a simulated cluster: the real node registry and admission rules, and a model of Raft. */
 final class MembershipModel {
 
     /** One node with one disk. */
     static final class Host {
         final String name;
         final String peer;
+        final Locate location;
         boolean isUp = true;
         long downSinceMillis;
         long firstDownMillis = Long.MAX_VALUE;
 
-        Host(String peer) {
-            this.name = PeerDirectory.nodeOf(peer);
+        Host(String peer, Locate location) {
+            this.name = location.node();
             this.peer = peer;
+            this.location = location;
         }
 
         @Override
@@ -74,6 +77,13 @@ final class MembershipModel {
             return 2 * up > members.size();
         }
 
+        boolean hasMajorityWithout(Host removed) {
+            long up = members.stream()
+                    .filter(host -> host != removed && host.isUp)
+                    .count();
+            return 2 * up > members.size() - 1;
+        }
+
         Host member(String peer) {
             return members.get(peers().indexOf(peer));
         }
@@ -90,6 +100,8 @@ final class MembershipModel {
         }
     }
 
+    private static final long COMMIT_INDEX = 1_000;
+
     final SplittableRandom random;
     final MembershipView.Settings settings;
     final int replicas;
@@ -105,6 +117,8 @@ final class MembershipModel {
     private final NodeMachine machine = new NodeMachine();
     private final List<Object[]> trace = new ArrayList<>();
     private long sequence;
+    private int named;
+    private int disks;
 
     MembershipModel(long seed) {
         random = new SplittableRandom(seed);
@@ -116,11 +130,13 @@ final class MembershipModel {
         }
         groups.addAll(dataGroups);
         while (hosts.size() < settings.voters()) {
-            register("n" + (hosts.size() + 1), NodeRole.AUTO);
+            var name = "n" + ++named;
+            hosts.add(new Host(name, locate(name, NodeRole.AUTO)));
+            register(hosts.getLast());
         }
         groups.forEach(group -> group.members.addAll(hosts));
         for (int more = random.nextInt(3); more > 0; more--) {
-            addNode();
+            register(addNode());
         }
     }
 
@@ -149,9 +165,13 @@ final class MembershipModel {
         return machine.retiring() != null;
     }
 
-    boolean isActive(Host host) {
+    boolean isRegistered(Host host) {
         var row = machine.find(host.name);
-        return !row.isLeaving() && row.peer().equals(host.peer);
+        return row != null && row.peer().equals(host.peer);
+    }
+
+    boolean isActive(Host host) {
+        return isRegistered(host) && !machine.find(host.name).isLeaving();
     }
 
     void apply(NodeCommand command) {
@@ -159,26 +179,48 @@ final class MembershipModel {
         machine.apply(new Stamp(++sequence, sequence), command);
     }
 
-    /** Registers a new node, or a removed one with an empty disk. */
-    void addNode() {
+    /** Starts a new node, or a removed one with an empty disk. */
+    Host addNode() {
         var earlier = pick(hosts);
-        boolean returns = machine.find(earlier.name).standing() == Status.REMOVED
+        boolean returns = isRegistered(earlier)
+                && machine.find(earlier.name).standing() == Status.REMOVED
                 && groups.stream().noneMatch(group -> group.members.contains(earlier));
+        var role = pick(List.of(NodeRole.AUTO, NodeRole.DATA, NodeRole.DATA, NodeRole.EDGE));
         if (returns) {
             hosts.remove(earlier);
+            return start(locate(earlier.name, role));
         }
-        var name = returns ? earlier.name : "n" + (hosts.size() + 1);
-        register(name + "." + sequence, pick(List.of(NodeRole.AUTO, NodeRole.DATA, NodeRole.DATA, NodeRole.EDGE)));
+        return addNode(role);
     }
 
-    private void register(String peer, NodeRole role) {
-        var host = new Host(peer);
+    /** Starts a node with an unused name. */
+    Host addNode(NodeRole role) {
+        return start(locate("n" + ++named, role));
+    }
+
+    /** Starts a stopped node with an empty disk. Its groups still contain the previous peer. */
+    void replaceDisk(Host host) {
+        hosts.remove(host);
+        start(host.location).firstDownMillis = host.firstDownMillis;
+    }
+
+    private Locate locate(String name, NodeRole role) {
+        return hasLabels
+                ? new Locate(name, pick(List.of("a", "b")), pick(List.of("east", "west")), role)
+                : new Locate(name, "", "", role);
+    }
+
+    private Host start(Locate location) {
+        var host = new Host(location.node() + "." + ++disks, location);
+        note("start", host.peer, location.role());
         hosts.add(host);
-        apply(new Enlist(host.name, peer, "host:1", "http://host", "http://host"));
-        apply(
-                hasLabels
-                        ? new Locate(host.name, pick(List.of("a", "b")), pick(List.of("east", "west")), role)
-                        : new Locate(host.name, "", "", role));
+        return host;
+    }
+
+    private void register(Host host) {
+        apply(new Enlist(host.name, host.peer, "host:1", "http://host", "http://host"));
+        apply(host.location);
+        actions++;
     }
 
     /** Stops a node, and lets its leaders notice: no rule can take an undetected failure into account. */
@@ -196,8 +238,6 @@ final class MembershipModel {
     /** Lets time pass, during which groups elect leaders and admit nodes, and members catch up. */
     void advance(long millis) {
         nowMillis += millis;
-        var registry = registry();
-        var dataPeers = registry.dataPeers();
         for (var group : groups) {
             elect(group);
             if (group.leader == null || isDisturbed()) {
@@ -205,12 +245,8 @@ final class MembershipModel {
             }
             group.lagging.removeIf(host -> host.isUp);
             for (var host : hosts) {
-                if (host.isUp && !group.members.contains(host) && admits(group, host, registry, dataPeers)) {
-                    note("admit", host.peer, group.number);
-                    group.members.add(host);
-                    if (isDisturbed()) {
-                        group.lagging.add(host);
-                    }
+                if (host.isUp && !group.members.contains(host)) {
+                    requestAdmission(group, host);
                 }
             }
         }
@@ -231,24 +267,51 @@ final class MembershipModel {
         group.lagging.remove(leader);
     }
 
-    /** The conditions of {@link MembershipChanges}. */
-    private boolean admits(Group group, Host host, RegistryView registry, List<String> dataPeers) {
-        if (!isActive(host)) {
-            return false;
+    /** The steps of {@link MembershipChanges#admit}, of which each request performs one. */
+    private void requestAdmission(Group group, Host host) {
+        var registry = registry();
+        boolean asks = group == coordination
+                ? isActive(host) || !isRegistered(host)
+                : registry.dataPeers().contains(host.peer) && registry.isAssigned(group.number, host.name);
+        if (!asks) {
+            return;
         }
-        if (group == coordination) {
-            return group.members.size() < settings.voters()
-                    && !isRemoving()
-                    && registry.roleOf(host.name) != NodeRole.EDGE;
+        if (group.members.removeIf(member -> member.name.equals(host.name))) {
+            note("remove the previous peer of", host.peer, group.number);
+            actions++;
+        } else if (!isRegistered(host)) {
+            if (AdmissionRules.registrationRefusal(registry, host.name) == null) {
+                register(host);
+            }
+        } else if (admits(group, host, registry)) {
+            note("admit", host.peer, group.number);
+            actions++;
+            group.members.add(host);
+            if (isDisturbed()) {
+                group.lagging.add(host);
+            }
         }
-        var assigned = registry.assignedNodes(group.number);
-        if (assigned == null) {
-            return dataPeers.contains(host.peer) && dataPeers.size() <= replicas;
+    }
+
+    private boolean admits(Group group, Host host, RegistryView registry) {
+        return group == coordination
+                ? host.location.role() != NodeRole.EDGE
+                        && AdmissionRules.registrationRefusal(registry, host.name) == null
+                        && AdmissionRules.hasVacancy(registry, viewOf(group), settings.voters())
+                : AdmissionRules.replicaRefusal(registry, host.peer) == null;
+    }
+
+    /** The group as its leader sees it. */
+    LedGroup viewOf(Group group) {
+        var peers = new ArrayList<Peer>();
+        for (var host : group.members) {
+            peers.add(new Peer(
+                    host.peer,
+                    host.isUp ? 0 : nowMillis - host.downSinceMillis,
+                    group.lagging.contains(host) ? 0 : COMMIT_INDEX,
+                    group.trustOf(host)));
         }
-        return dataPeers.contains(host.peer)
-                && assigned.contains(host.name)
-                && group.members.stream()
-                        .noneMatch(member -> !member.isUp && assigned.contains(member.name) && isActive(member));
+        return new LedGroup(group.number, group.leader.name, COMMIT_INDEX, peers, List.of());
     }
 
     /** Records an event, whose parts must be immutable. */

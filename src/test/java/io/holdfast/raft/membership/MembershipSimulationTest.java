@@ -18,6 +18,11 @@ import org.slf4j.LoggerFactory;
 class MembershipSimulationTest {
 
     private static final Seeds SEEDS = Seeds.count(10_000).soak(200_000);
+
+    /** The included seeds need a substitute for a failed node, in rare circumstances. */
+    private static final Seeds LIVENESS_SEEDS =
+            Seeds.count(5_000).including(5025, 14189).soak(200_000);
+
     private static final Logger EXECUTOR_LOG = (Logger) LoggerFactory.getLogger(MembershipExecutor.class);
 
     @BeforeAll
@@ -33,6 +38,11 @@ class MembershipSimulationTest {
     @Test
     void actionsAreSafeAndTheClusterConvergesOnceFaultsEnd() {
         SEEDS.forEach(seed -> MembershipHistory.run(seed, PlantedMistake.NONE));
+    }
+
+    @Test
+    void removalsFinishAndDeadNodesAreReplacedIfFaultsOutsideAMajorityArePermanent() {
+        LIVENESS_SEEDS.forEach(MembershipHistory::runWithPermanentFaults);
     }
 
     @Test

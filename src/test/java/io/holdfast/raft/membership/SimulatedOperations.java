@@ -20,11 +20,11 @@ import io.holdfast.raft.plan.MembershipView.KnownMembers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** Gives one node's executor stale views and failing actions, and checks each action against the true state. */
 final class SimulatedOperations implements MembershipOperations {
 
-    private static final long COMMIT_INDEX = 1_000;
     private static final RuntimeException FAILURE = new IllegalStateException("simulated failure");
 
     private final MembershipModel model;
@@ -73,16 +73,16 @@ final class SimulatedOperations implements MembershipOperations {
         if (group.leader != self) {
             return null;
         }
+        var actual = model.viewOf(group);
         var peers = new ArrayList<Peer>();
-        for (var host : group.members) {
-            boolean responds = host.isUp || mistake == PlantedMistake.SILENCE_IS_IGNORED;
+        for (var peer : actual.members()) {
             peers.add(new Peer(
-                    host.peer,
-                    responds ? 0 : model.nowMillis - host.downSinceMillis,
-                    group.lagging.contains(host) && mistake != PlantedMistake.LAG_IS_IGNORED ? 0 : COMMIT_INDEX,
-                    mistake == PlantedMistake.TRUST_IS_IGNORED ? TrustLevel.TRUSTED : group.trustOf(host)));
+                    peer.id(),
+                    mistake == PlantedMistake.SILENCE_IS_IGNORED ? 0 : peer.silentMillis(),
+                    mistake == PlantedMistake.LAG_IS_IGNORED ? actual.commitIndex() : peer.matchIndex(),
+                    mistake == PlantedMistake.TRUST_IS_IGNORED ? TrustLevel.TRUSTED : peer.trust()));
         }
-        return new LedGroup(number, self.name, COMMIT_INDEX, peers, List.of());
+        return new LedGroup(number, self.name, actual.commitIndex(), peers, List.of());
     }
 
     @Override
@@ -164,7 +164,7 @@ final class SimulatedOperations implements MembershipOperations {
 
     /** A leader observes its voters directly, whereas stale pings may miss a restart of another node. */
     private void checkReplacement(String node, RegistryView registry) {
-        var host = model.hosts.stream()
+        var host = Stream.concat(model.coordination.members.stream(), model.hosts.stream())
                 .filter(each -> each.name.equals(node))
                 .findFirst()
                 .orElseThrow();

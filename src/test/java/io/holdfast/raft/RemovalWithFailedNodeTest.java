@@ -1,0 +1,118 @@
+package io.holdfast.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.cluster.MembershipState;
+import io.holdfast.nodes.NodeCommand.Cause;
+import io.holdfast.nodes.NodeCommand.Retire;
+import io.holdfast.nodes.NodeResult;
+import io.holdfast.raft.group.LocalGroups;
+import io.holdfast.testing.Concurrent;
+import io.holdfast.testing.Eventually;
+import io.holdfast.testing.Slow;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the removal of a node that shares its groups with a dead one. */
+@Slow
+@Concurrent
+class RemovalWithFailedNodeTest {
+
+    @TempDir
+    private Path data;
+
+    @Test
+    void aFourthVoterTakesOverTheReplicaAndTheDeadNodeIsRemovedAfterwards() throws IOException {
+        try (var cluster = LocalCluster.open(data, 4, 1).replicas(3).startAll()) {
+            Eventually.until(
+                    () -> dataMembers(cluster).size() == 3,
+                    () -> cluster.leader().view().toString());
+            var dead = dataMembers(cluster).get(0);
+            var leaving = dataMembers(cluster).get(1);
+            var writes = new CountedWrites(cluster);
+            writes.write(dead, 0);
+
+            failAndRetire(cluster, dead, leaving);
+            awaitStanding(cluster, leaving, MembershipState.REMOVED);
+            cluster.stop(leaving);
+            retire(cluster, dead);
+            awaitStanding(cluster, dead, MembershipState.REMOVED);
+
+            awaitDataMembers(cluster, cluster.running());
+            cluster.running().forEach(node -> writes.assertServes(node, 0));
+        }
+    }
+
+    @Test
+    void aNewNodeJoinsDuringTheRemovalEvenIfAllVoterPositionsAreTaken() throws IOException {
+        try (var cluster = threeVoters()) {
+            var writes = new CountedWrites(cluster);
+            writes.write("n1", 0);
+
+            failAndRetire(cluster, "n1", "n2");
+            cluster.join("n4");
+
+            awaitStanding(cluster, "n2", MembershipState.REMOVED);
+            cluster.stop("n2");
+            awaitDataMembers(cluster, List.of("n1", "n3", "n4"));
+            cluster.running().forEach(node -> writes.assertServes(node, 0));
+        }
+    }
+
+    @Test
+    void theDeadNodeRejoinsWithAnEmptyDiskDuringTheRemoval() throws IOException {
+        try (var cluster = threeVoters()) {
+            var writes = new CountedWrites(cluster);
+            writes.write("n1", 0);
+
+            failAndRetire(cluster, "n1", "n2");
+            cluster.wipe("n1");
+            cluster.start("n1");
+
+            awaitStanding(cluster, "n2", MembershipState.REMOVED);
+            cluster.stop("n2");
+            cluster.awaitReady("n1");
+            awaitDataMembers(cluster, List.of("n1", "n3"));
+            cluster.running().forEach(node -> writes.assertServes(node, 0));
+        }
+    }
+
+    private LocalCluster threeVoters() throws IOException {
+        return LocalCluster.open(data, 3, 1)
+                .replicas(3)
+                .voters(3, Duration.ZERO)
+                .startAll();
+    }
+
+    /** The removal starts only when the leaders have noticed the failure; before that, they would trust the node. */
+    private static void failAndRetire(LocalCluster cluster, String dead, String leaving) {
+        cluster.awaitRegistered();
+        cluster.crash(List.of(dead));
+        cluster.awaitFailed(dead);
+        retire(cluster, leaving);
+    }
+
+    private static void retire(LocalCluster cluster, String node) {
+        assertThat(cluster.submit(new Retire(node, Cause.REQUESTED))).isInstanceOf(NodeResult.Retiring.class);
+    }
+
+    private static List<String> dataMembers(LocalCluster cluster) {
+        return cluster.leader().view().members().get(LocalGroups.dataGroup(0));
+    }
+
+    private static void awaitDataMembers(LocalCluster cluster, List<String> nodes) {
+        Eventually.until(
+                () -> dataMembers(cluster).equals(nodes),
+                () -> cluster.leader().view().toString());
+    }
+
+    private static void awaitStanding(LocalCluster cluster, String node, MembershipState standing) {
+        Eventually.until(
+                () -> cluster.standing(node) == standing,
+                () -> cluster.leader().view().toString());
+    }
+}
