@@ -47,8 +47,11 @@ public interface FeatureBound {
     /** The level that adds schedules. */
     int SCHEDULES = 7;
 
+    /** The level from which a prefetched delivery expires without a failure. */
+    int PREFETCH = 8;
+
     /** The highest feature level that this version supports. */
-    int CURRENT = ISOLATION;
+    int CURRENT = PREFETCH;
 
     /** The feature level required to read this value. */
     int featureLevel();

@@ -108,6 +108,7 @@ public sealed interface QueueCommand extends MessagingCommand {
      * @param consumer the name supplied by the consumer; empty for none
      * @param nonce random number in the receipts, which makes them unguessable
      * @param onePerGroup whether at most one message of each group is delivered
+     * @param prefetches whether the leases expire without a failure, unless they are {@linkplain Settle#starts started}
      */
     record Receive(
             Shard shard,
@@ -116,11 +117,12 @@ public sealed interface QueueCommand extends MessagingCommand {
             long visibilityMillis,
             String consumer,
             long nonce,
-            @Since(FeatureBound.REVISED_RULES) boolean onePerGroup)
+            @Since(FeatureBound.REVISED_RULES) boolean onePerGroup,
+            @Since(FeatureBound.PREFETCH) boolean prefetches)
             implements QueueCommand {
 
         public Receive(Shard shard, int max, int bytesMax, long visibilityMillis, String consumer, long nonce) {
-            this(shard, max, bytesMax, visibilityMillis, consumer, nonce, false);
+            this(shard, max, bytesMax, visibilityMillis, consumer, nonce, false, false);
         }
 
         public Receive {
@@ -143,8 +145,19 @@ public sealed interface QueueCommand extends MessagingCommand {
         }
     }
 
-    /** Settles received messages: acknowledges, fails, releases, extends or dead-letters each one independently. */
-    record Settle(Shard shard, List<Settlement> settlements) implements QueueCommand {
+    /**
+     * Settles received messages: acknowledges, fails, releases, extends or dead-letters each one independently.
+     *
+     * @param starts whether the consumer starts to process the extended messages, which are then no longer prefetched
+     */
+    record Settle(
+            Shard shard,
+            List<Settlement> settlements,
+            @Since(FeatureBound.PREFETCH) boolean starts) implements QueueCommand {
+
+        public Settle(Shard shard, List<Settlement> settlements) {
+            this(shard, settlements, false);
+        }
 
         public Settle {
             settlements = List.copyOf(settlements);

@@ -337,7 +337,8 @@ public final class MessageReceiver {
                 receiveOptions.visibilityMillis(),
                 receiveOptions.consumer(),
                 nonce,
-                receiveOptions.onePerGroup()));
+                receiveOptions.onePerGroup(),
+                receiveOptions.prefetches() && shardRouter.supports(FeatureBound.PREFETCH)));
     }
 
     private static List<MessageLease> leases(DataGroupReply dataGroupReply) {

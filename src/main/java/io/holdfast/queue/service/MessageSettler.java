@@ -3,6 +3,7 @@ package io.holdfast.queue.service;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.cluster.OutcomeUnknownException;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.RemoteQueryResult;
 import io.holdfast.queue.MessageLease;
 import io.holdfast.queue.QueueCommand;
@@ -98,10 +99,13 @@ public final class MessageSettler {
     /**
      * Settles messages, and receives the next ones if requested: from the shard with the most receipts in the same log
      * entry, or like any other receive if that returns none or other receives are waiting.
+     *
+     * @param starts whether the consumer starts to process the messages that it extends
      */
     public Settlements settle(
             QueueDefinition queue,
             List<Decision> decisions,
+            boolean starts,
             @Nullable ReceiveOptions receiveOptions,
             DataGroupMutation mutation) {
         checkOwner(decisions, mutation.caller());
@@ -115,8 +119,8 @@ public final class MessageSettler {
         var receivingPart = receiveOptions == null || messageReceiver.wouldOvertake(queue, receiveOptions)
                 ? null
                 : receivingPart(parts, receiveOptions);
-        var replies =
-                shardRouter.each(parts, part -> settle(part, receiveOptions, part.equals(receivingPart), mutation));
+        var replies = shardRouter.each(
+                parts, part -> settle(part, starts, receiveOptions, part.equals(receivingPart), mutation));
         var failed = replies.stream().map(PartReply::failure).toList();
         if (!failed.isEmpty() && failed.stream().allMatch(failure -> failure != null)) {
             throw failed.getFirst();
@@ -181,8 +185,13 @@ public final class MessageSettler {
 
     /** @param receives whether to receive in the same command; an earlier attempt may have done so in any case */
     private PartReply settle(
-            Part part, @Nullable ReceiveOptions receiveOptions, boolean receives, DataGroupMutation mutation) {
-        var settle = new Settle(part.shard(), part.settlements());
+            Part part,
+            boolean starts,
+            @Nullable ReceiveOptions receiveOptions,
+            boolean receives,
+            DataGroupMutation mutation) {
+        var settle =
+                new Settle(part.shard(), part.settlements(), starts && shardRouter.supports(FeatureBound.PREFETCH));
         QueueCommand command = receiveOptions == null || !receives
                 ? settle
                 : new SettleAndReceive(

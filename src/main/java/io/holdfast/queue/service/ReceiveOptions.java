@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param onePerGroup whether at most one message of each group is delivered
  * @param requeues whether another attempt of the request may requeue its messages after a disconnect
  * @param isRetry whether to look for the messages of an earlier attempt instead of waiting
+ * @param prefetches whether the messages may wait in the consumer before they are processed
  */
 public record ReceiveOptions(
         int max,
@@ -22,4 +23,5 @@ public record ReceiveOptions(
         @Nullable Integer shard,
         boolean onePerGroup,
         boolean requeues,
-        boolean isRetry) {}
+        boolean isRetry,
+        boolean prefetches) {}

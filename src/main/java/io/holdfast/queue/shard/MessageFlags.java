@@ -2,7 +2,7 @@ package io.holdfast.queue.shard;
 
 import io.holdfast.queue.MessageState;
 
-/** The layout of the 14 flag bits of a message row, which its header in storage shares. */
+/** The layout of the 15 flag bits of a message row, which its header in storage shares. */
 final class MessageFlags {
 
     /** A {@link MessageState}. */
@@ -25,6 +25,9 @@ final class MessageFlags {
 
     /** The message has {@link MessageExtras} in storage. */
     static final int EXTRAS = 1 << 13;
+
+    /** The message is in flight under a prefetched lease, and its consumer has not reported a start. */
+    static final int PREFETCHED = 1 << 14;
 
     private MessageFlags() {}
 }

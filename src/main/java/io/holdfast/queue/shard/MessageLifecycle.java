@@ -10,7 +10,6 @@ import io.holdfast.queue.QueueEvent;
 import io.holdfast.queue.QueueSettings.Expiry;
 import io.holdfast.queue.QueueSettings.OnFailure;
 import io.holdfast.queue.Settlement;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The state transitions of a message, from send to deletion. Each is written to storage. */
@@ -18,8 +17,7 @@ final class MessageLifecycle {
 
     private static final String NO_CONSUMER = "";
 
-    /** The reason of a failure that was an expired lease. */
-    private static final String LAPSED = "lapsed";
+    final FailureNotes notes;
 
     private final ShardState state;
     private final MessageSlab slab;
@@ -29,6 +27,7 @@ final class MessageLifecycle {
         this.state = state;
         this.slab = state.slab;
         this.storage = state.storage;
+        this.notes = new FailureNotes(slab, storage);
     }
 
     void add(QueueStepContext step, long number, NewMessage newMessage, MessageExtras extras) {
@@ -68,6 +67,7 @@ final class MessageLifecycle {
         state.unlink(row);
         slab.state(row, MessageState.IN_FLIGHT);
         slab.mark(row, MessageFlags.LAPSED, false);
+        slab.mark(row, MessageFlags.PREFETCHED, command.prefetches());
         slab.counts(row, slab.attempts(row) + 1, slab.failures(row));
         slab.lease(row, lease, command.nonce());
         slab.since(row, step.millis());
@@ -104,11 +104,22 @@ final class MessageLifecycle {
         write(row, MessageHeader.consumer(storage.header(number)));
     }
 
+    /** Makes a prefetched lease an ordinary one. */
+    void start(int row) {
+        if (slab.is(row, MessageFlags.PREFETCHED)) {
+            slab.mark(row, MessageFlags.PREFETCHED, false);
+            write(row, MessageHeader.consumer(storage.header(slab.number(row))));
+        }
+    }
+
     /** Returns a message in flight to the queue after a delay, without a failure. */
     void release(QueueStepContext step, int row, long delayMillis) {
+        // A consumer that repeatedly returns waiting messages must not make dead letters of them.
+        boolean wasPrefetched = slab.is(row, MessageFlags.PREFETCHED);
+        discountUnstartedAttempt(row);
         state.unlink(row);
         slab.lease(row, 0, 0);
-        if (slab.attempts(row) >= state.settings.attemptsMax()) {
+        if (!wasPrefetched && slab.attempts(row) >= state.settings.attemptsMax()) {
             deadLetter(step, row, DeadLetterReason.ATTEMPTS, null);
         } else {
             comeBack(step, row, delayMillis);
@@ -133,17 +144,20 @@ final class MessageLifecycle {
         state.unlink(row);
         slab.lease(row, 0, 0);
         slab.mark(row, MessageFlags.FAILED_BY_LAPSE, false);
-        note(row, new FailureNote("", reason == null ? "" : reason));
+        notes.put(row, new FailureNote("", reason == null ? "" : reason));
         failed(step, row, delayMillis, mates);
     }
 
     /**
      * Counts an expired lease as a failure. The row keeps the lease, because its receipt can acknowledge or
      * dead-letter the message until the next delivery. Of a group's batch, only the first unsettled message fails: a
-     * consumer that keeps the order has not reached the others.
+     * consumer that keeps the order has not reached the others. A prefetched lease does not fail either, so that a crash
+     * does not dead-letter the messages that only waited in the consumer.
      */
     void expireLease(QueueStepContext step, int row) {
-        if (!state.follows(REVISED_RULES)
+        if (slab.is(row, MessageFlags.PREFETCHED)) {
+            returnUnreached(step, row);
+        } else if (!state.follows(REVISED_RULES)
                 || !state.settings.hasOrderedGroups()
                 || state.settings.onFailure() == OnFailure.BURY_GROUP) {
             failByExpiry(step, row);
@@ -162,17 +176,25 @@ final class MessageLifecycle {
     }
 
     private void returnUnreached(QueueStepContext step, int row) {
+        discountUnstartedAttempt(row);
         state.unlink(row);
         slab.mark(row, MessageFlags.LAPSED, true);
         state.shardCounters.lapsed++;
         comeBack(step, row, 0);
     }
 
+    /** Only a first delivery may be processed without a reported start, so a later one was not an attempt. */
+    private void discountUnstartedAttempt(int row) {
+        if (slab.is(row, MessageFlags.PREFETCHED) && slab.attempts(row) > 1) {
+            slab.counts(row, slab.attempts(row) - 1, slab.failures(row));
+        }
+    }
+
     private void failByExpiry(QueueStepContext step, int row) {
         var mates = GroupDeadLetters.deliveredWith(state, row);
         state.unlink(row);
         slab.mark(row, MessageFlags.LAPSED | MessageFlags.FAILED_BY_LAPSE, true);
-        note(row, FailureNote.NOTHING);
+        notes.put(row, FailureNote.NOTHING);
         state.shardCounters.lapsed++;
         failed(step, row, Settlement.BY_QUEUE, mates);
     }
@@ -275,7 +297,7 @@ final class MessageLifecycle {
     /** Redrives a dead letter: requeues it as if it were new, but keeps its number. */
     void redrive(QueueStepContext step, int row) {
         state.unlink(row);
-        note(row, FailureNote.NOTHING);
+        notes.put(row, FailureNote.NOTHING);
         slab.flags(
                 row,
                 slab.flags(row)
@@ -367,7 +389,7 @@ final class MessageLifecycle {
         slab.deadline(row, kept == 0 ? MessageSlab.NEVER : step.millis() + kept);
         slab.expires(row, MessageSlab.NEVER);
         if (said != null && !said.isEmpty()) {
-            note(row, new FailureNote(said, noteOf(row).failure()));
+            notes.put(row, new FailureNote(said, notes.of(row).failure()));
         }
         enter(row, NO_CONSUMER);
         state.shardCounters.buried++;
@@ -402,42 +424,5 @@ final class MessageLifecycle {
             group.members--;
             state.refresh(group);
         }
-    }
-
-    private FailureNote noteOf(int row) {
-        return slab.is(row, MessageFlags.NOTED) ? storage.note(slab.number(row)) : FailureNote.NOTHING;
-    }
-
-    /** Replaces the note of the message. The caller writes the header afterwards. */
-    private void note(int row, FailureNote note) {
-        long number = slab.number(row);
-        if (!note.isEmpty()) {
-            storage.putNote(number, note);
-        } else if (slab.is(row, MessageFlags.NOTED)) {
-            storage.removeNote(number);
-        }
-        slab.mark(row, MessageFlags.NOTED, !note.isEmpty());
-    }
-
-    /** The reason of a dead letter; empty for other messages. */
-    String reasonOf(int row) {
-        var deadLetterReason = DeadLetterReason.of(slab.flags(row));
-        var said = deadLetterReason == DeadLetterReason.BURIED ? noteOf(row).reason() : "";
-        return said.isEmpty() ? deadLetterReason.reason : said;
-    }
-
-    /** The reason of the message's last failure; empty if there is none. */
-    String failureOf(int row) {
-        return slab.is(row, MessageFlags.FAILED_BY_LAPSE) ? LAPSED : noteOf(row).failure();
-    }
-
-    /** Whether the dead message matches the filter of the redrive. */
-    boolean matches(RedriveTask task, int row) {
-        var group = state.groups.of(row);
-        boolean ofGroup = task.group == null || (group != null && Objects.equals(group.name, task.group));
-        return ofGroup
-                && (task.reason == null
-                        || reasonOf(row).startsWith(task.reason)
-                        || (state.follows(REVISED_RULES) && failureOf(row).startsWith(task.reason)));
     }
 }

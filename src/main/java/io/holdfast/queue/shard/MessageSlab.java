@@ -31,7 +31,7 @@ final class MessageSlab {
      * position there.
      */
     private static final int LINKS = 7;
-    /** From the highest bit: 29 bits for the group id plus one, 21 for the payload size, 14 for {@link MessageFlags}. */
+    /** From the highest bit: 28 bits for the group id plus one, 21 for the payload size, 15 for {@link MessageFlags}. */
     private static final int BODY = 8;
     /**
      * From the highest bit: 32 bits for the position in the heap of deadlines, 14 for attempts, 14 for failures, 4 unused.
@@ -40,10 +40,10 @@ final class MessageSlab {
 
     private static final int WORDS = 10;
 
-    private static final int GROUP_SHIFT = 35;
-    private static final int SIZE_SHIFT = 14;
+    private static final int GROUP_SHIFT = 36;
+    private static final int SIZE_SHIFT = 15;
     private static final int SIZE_MASK = (1 << 21) - 1;
-    private static final int FLAGS_MASK = (1 << 14) - 1;
+    private static final int FLAGS_MASK = (1 << 15) - 1;
     private static final int ATTEMPTS_SHIFT = 18;
     private static final int FAILURES_SHIFT = 4;
     private static final int COUNT_MASK = (1 << 14) - 1;

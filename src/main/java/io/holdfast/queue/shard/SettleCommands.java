@@ -27,18 +27,21 @@ final class SettleCommands {
     List<SettleOutcome> settle(QueueStepContext step, QueueCommand.Settle command) {
         var outcomes = new ArrayList<SettleOutcome>(command.settlements().size());
         for (var settlement : command.settlements()) {
-            outcomes.add(settle(step, settlement));
+            outcomes.add(settle(step, settlement, command.starts()));
         }
         return outcomes;
     }
 
-    private SettleOutcome settle(QueueStepContext step, Settlement settlement) {
+    private SettleOutcome settle(QueueStepContext step, Settlement settlement, boolean starts) {
         int row = state.index.find(settlement.message());
         if (row == MessageSlab.NONE || !isGood(row, settlement)) {
             return state.settled.has(settlement) ? SettleOutcome.ALREADY : SettleOutcome.STALE;
         }
         if (settlement.verdict() == Verdict.EXTEND) {
             lifecycle.extend(step, row, settlement.millis());
+            if (starts) {
+                lifecycle.start(row);
+            }
             return SettleOutcome.DONE;
         }
         state.settled.add(settlement);

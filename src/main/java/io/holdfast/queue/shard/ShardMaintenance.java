@@ -15,6 +15,7 @@ import io.holdfast.queue.QueueResult.Refused;
 import io.holdfast.queue.shard.GroupPauseTable.GroupPause;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Objects;
 
 /** A shard's timed and multi-step work: pauses, redrives, purges, dead-lettering of groups, and deadlines. */
 final class ShardMaintenance {
@@ -161,7 +162,7 @@ final class ShardMaintenance {
             task.next = state.slab.behind(row);
             task.seen++;
             looked++;
-            if (lifecycle.matches(task, row) && state.pendingIds.regain(row)) {
+            if (matches(task, row) && state.pendingIds.regain(row)) {
                 lifecycle.redrive(step, row);
                 task.redriven++;
                 quota--;
@@ -236,5 +237,16 @@ final class ShardMaintenance {
     private int nextToPurge(QueueCommand.Purge command, long upTo) {
         boolean isGroupEmpty = command.group() != null && state.groups.find(command.group()) == null;
         return isGroupEmpty ? MessageSlab.NONE : state.paging.floor(upTo);
+    }
+
+    /** Whether the dead message matches the filter of the redrive. */
+    private boolean matches(RedriveTask task, int row) {
+        var group = state.groups.of(row);
+        boolean ofGroup = task.group == null || (group != null && Objects.equals(group.name, task.group));
+        return ofGroup
+                && (task.reason == null
+                        || lifecycle.notes.reasonOf(row).startsWith(task.reason)
+                        || (state.follows(REVISED_RULES)
+                                && lifecycle.notes.failureOf(row).startsWith(task.reason)));
     }
 }

@@ -218,8 +218,8 @@ final class ShardQueries {
                 timed ? outlook.remaining(slab.deadline(row)) : 0,
                 outlook.remaining(slab.expires(row)),
                 inState == MessageState.IN_FLIGHT ? MessageHeader.consumer(state.storage.header(number)) : "",
-                lifecycle.reasonOf(row),
-                lifecycle.failureOf(row),
+                lifecycle.notes.reasonOf(row),
+                lifecycle.notes.failureOf(row),
                 slab.size(row),
                 withPayload ? state.storage.payload(number) : null,
                 outlook.ofMessage(row));

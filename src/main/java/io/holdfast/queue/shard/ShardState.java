@@ -242,6 +242,7 @@ final class ShardState {
             }
             case IN_FLIGHT -> {
                 inFlight.remove(row);
+                slab.mark(row, MessageFlags.PREFETCHED, false);
                 if (group != null) {
                     group.inFlight--;
                 }

@@ -62,7 +62,9 @@ class ReceiptController {
 
     @PatchMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "extendMessage", summary = "Extend the visibility timeout of a message", description = """
-            Hides the message from other consumers for `visibility` from now. The timeout is never shortened.""")
+            Hides the message from other consumers for `visibility` from now. The timeout is never shortened. \
+            `Prefer: start` reports that the processing of a prefetched message begins: from then on, its timeout \
+            counts as a failure.""")
     ResponseEntity<Object> extend(
             @PathVariable String queue,
             @Parameter(description = "The receipt returned with the message", example = QueueExamples.RECEIPT)
@@ -122,7 +124,8 @@ class ReceiptController {
 
     private ResponseEntity<Object> settled(
             String queue, Decision decision, DataGroupMutation mutation, ResponseEntity<Object> done) {
-        var settled = messageSettler.settle(shardRouter.queue(queue), List.of(decision), null, mutation);
+        boolean starts = ConsumerPreferences.of(mutation).start();
+        var settled = messageSettler.settle(shardRouter.queue(queue), List.of(decision), starts, null, mutation);
         return settled.outcomes().getFirst() == Outcome.STALE
                 ? mutation.refuse(QueueProblems.stale(decision.receipt()))
                 : done;

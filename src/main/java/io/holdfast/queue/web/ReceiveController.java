@@ -56,7 +56,8 @@ class ReceiveController {
             with `raw=true` it is the body of one message with its own content type, and everything else is in \
             headers. `Prefer: base64` returns every body in base64, byte for byte. With an `Idempotency-Key`, \
             `Prefer: retry` returns the messages of an earlier attempt without waiting, and `Prefer: requeue` returns \
-            messages to the queue if the client has disconnected.""")
+            messages to the queue if the client has disconnected. With `Prefer: prefetch`, a message that is not settled \
+            in time counts no failure, unless it was extended with `Prefer: start`.""")
     @Nullable
     ResponseEntity<Object> receive(
             @PathVariable String queue,
@@ -86,7 +87,7 @@ class ReceiveController {
         var query = new ReceiveRequest(ReceiveRequest.number("max", max), wait, visibility, consumer, null, null);
         var asked = body == null ? query : body.or(query);
         boolean isRaw = RequestInput.flag("raw", raw);
-        var receiveOptions = asked.parse(ReceivePreferences.of(mutation));
+        var receiveOptions = asked.parse(ConsumerPreferences.of(mutation));
         if (isRaw && receiveOptions.max() != 1) {
             throw ProblemException.badRequest(
                     "with \"raw\" the response is the body of one message: leave \"max\" out, or send 1");
@@ -119,19 +120,20 @@ class ReceiveController {
             once. The outcome for each receipt is `done`, `already` if it was already settled in the same way, or \
             `stale` if the message was delivered again or no longer exists; `invalid` if it is not a receipt of this \
             queue, or has an invalid value. With `receive` the next messages come in the same round trip, and `Prefer` applies as to a \
-            receive. Up to 100 receipts.""")
+            receive. `Prefer: start` applies to all `extends`. Up to 100 receipts.""")
     @Nullable
     ResponseEntity<Object> settle(
             @PathVariable String queue, @RequestBody SettleRequest body, DataGroupMutation mutation)
             throws IOException {
         var found = shardRouter.queue(queue);
         var named = body.parse(found.settings().shards());
-        var receiveOptions = body.receive() == null ? null : body.receive().parse(ReceivePreferences.of(mutation));
+        var preferences = ConsumerPreferences.of(mutation);
+        var receiveOptions = body.receive() == null ? null : body.receive().parse(preferences);
         var decisions = named.stream()
                 .map(SettleRequest.Named::decision)
                 .filter(Objects::nonNull)
                 .toList();
-        var settled = messageSettler.settle(found, decisions, receiveOptions, mutation);
+        var settled = messageSettler.settle(found, decisions, preferences.start(), receiveOptions, mutation);
         var messages = receiveOptions == null ? null : receiveReply.views(settled.grants(), mutation);
         receiveReply.json(SettledView.of(named, settled, messages), settled.grants(), mutation);
         return null;

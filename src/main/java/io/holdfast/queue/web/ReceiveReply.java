@@ -42,7 +42,7 @@ final class ReceiveReply {
 
     List<ReceivedView> views(List<ReceivedMessage> receivedMessages, DataGroupMutation mutation) {
         return answers.received(
-                receivedMessages, ReceivePreferences.of(mutation).base64());
+                receivedMessages, ConsumerPreferences.of(mutation).base64());
     }
 
     void json(Object answer, List<ReceivedMessage> receivedMessages, DataGroupMutation mutation) throws IOException {
@@ -116,7 +116,7 @@ final class ReceiveReply {
             response.getOutputStream().write(body);
             response.getOutputStream().flush();
         } catch (IOException e) {
-            if (!mutation.isRepeatable() || ReceivePreferences.of(mutation).requeue()) {
+            if (!mutation.isRepeatable() || ConsumerPreferences.of(mutation).requeue()) {
                 claims.releaseUnclaimed(receivedMessages, mutation);
             }
             throw e;

@@ -42,7 +42,7 @@ record ReceiveRequest(
 
     static final Duration WAIT_MAX = Duration.ofSeconds(20);
 
-    ReceiveOptions parse(ReceivePreferences preferences) {
+    ReceiveOptions parse(ConsumerPreferences preferences) {
         int most = max == null ? 1 : max;
         if (most < 1 || most > QueueLimits.BATCH_MAX) {
             throw ProblemException.badRequest(
@@ -62,7 +62,8 @@ record ReceiveRequest(
                 shard,
                 Boolean.TRUE.equals(onePerGroup),
                 preferences.requeue(),
-                preferences.retry());
+                preferences.retry(),
+                preferences.prefetch());
     }
 
     private static String validName(String name) {

@@ -64,6 +64,7 @@ final class NaiveShard {
         long lease;
         long nonce;
         boolean lapsed;
+        boolean prefetched;
         String consumer = "";
         String reason = "";
         boolean said;
@@ -651,6 +652,7 @@ final class NaiveShard {
                     command.visibilityMillis() == 0 ? settings.visibilityMillis() : command.visibilityMillis();
             message.state = MessageState.IN_FLIGHT;
             message.lapsed = false;
+            message.prefetched = command.prefetches();
             message.attempts++;
             message.lease = at.sequence() * 1024 + leases.size();
             message.nonce = command.nonce();
@@ -676,7 +678,13 @@ final class NaiveShard {
         }
     }
 
-    SettleOutcome settle(Settlement settlement) {
+    List<SettleOutcome> settle(QueueCommand.Settle command) {
+        return command.settlements().stream()
+                .map(settlement -> settle(settlement, command.starts()))
+                .toList();
+    }
+
+    private SettleOutcome settle(Settlement settlement, boolean starts) {
         var message = messages.get(settlement.message());
         boolean current = message != null
                 && message.lease == settlement.lease()
@@ -712,7 +720,8 @@ final class NaiveShard {
             case RELEASE -> {
                 shardCounters.released++;
                 forgetLease(message);
-                if (message.attempts >= settings.attemptsMax()) {
+                message.attempts -= message.prefetched && message.attempts > 1 ? 1 : 0;
+                if (!message.prefetched && message.attempts >= settings.attemptsMax()) {
                     die(message, "attempts", null);
                 } else {
                     comeBack(message, settlement.millis());
@@ -724,7 +733,10 @@ final class NaiveShard {
                 message.attempts--;
                 comeBack(message, 0);
             }
-            case EXTEND -> message.deadline = Math.max(message.deadline, at.millis() + settlement.millis());
+            case EXTEND -> {
+                message.deadline = Math.max(message.deadline, at.millis() + settlement.millis());
+                message.prefetched &= !starts;
+            }
             case BURY -> die(message, "buried", settlement.reason());
         }
         return SettleOutcome.DONE;
@@ -986,7 +998,7 @@ final class NaiveShard {
                         && other.lease / 1024 == message.lease / 1024)
                 .sorted(Comparator.comparingLong(other -> other.lease))
                 .toList();
-        if (batch.indexOf(message) > 0) {
+        if (message.prefetched || batch.indexOf(message) > 0) {
             unreached(message);
             return;
         }
@@ -1003,6 +1015,7 @@ final class NaiveShard {
     }
 
     private void unreached(Message message) {
+        message.attempts -= message.prefetched && message.attempts > 1 ? 1 : 0;
         message.lapsed = true;
         shardCounters.lapsed++;
         comeBack(message, 0);

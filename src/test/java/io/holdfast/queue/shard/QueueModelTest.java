@@ -2,6 +2,7 @@ package io.holdfast.queue.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.testing.CommandShrinker;
 import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Randomized;
@@ -62,6 +63,25 @@ class QueueModelTest {
             CommandShrinker.run(
                     ScheduleMoves.mix(random, GroupMoves.draw(random, MOVES)), moves -> QueueRun.play(moves, paging));
         });
+    }
+
+    @Test
+    void prefetchedDeliveriesMatchTheReferenceModel() {
+        Seeds.count(40).thorough(200).soak(200_000).forEach(seed -> {
+            var random = new SeededRandom(seed);
+            var drawn = seed % 2 == 0 ? QueueMove.draw(random, MOVES) : GroupMoves.draw(random, MOVES);
+            var paging = seed % 4 < 2 ? BacklogPaging.Size.USUAL : new BacklogPaging.Size(1, 2);
+            CommandShrinker.run(
+                    drawn.stream().map(QueueModelTest::withPrefetch).toList(), moves -> QueueRun.play(moves, paging));
+        });
+    }
+
+    /** {@link QueueRun} prefetches from the shards whose feature level allows it. */
+    private static QueueMove withPrefetch(QueueMove move) {
+        return move instanceof QueueMove.ConfigureMove make
+                ? new QueueMove.ConfigureMove(
+                        make.shard(), make.births(), make.newer(), make.settings(), FeatureBound.PREFETCH)
+                : move;
     }
 
     private static void play(long seed, BacklogPaging.Size paging) {

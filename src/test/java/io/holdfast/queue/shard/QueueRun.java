@@ -159,7 +159,12 @@ final class QueueRun {
                 take.visibilityMillis(),
                 take.consumer(),
                 sequence * 31,
-                sequence % 4 == 0);
+                sequence % 4 == 0,
+                allowsPrefetch(take.shard()) && sequence % 3 != 0);
+    }
+
+    private boolean allowsPrefetch(Shard shard) {
+        return naive.containsKey(shard) && naive.get(shard).level >= FeatureBound.PREFETCH;
     }
 
     private Settle settle(QueueMove.SettleMove decide) {
@@ -175,7 +180,7 @@ final class QueueRun {
                             pick.reason());
                 })
                 .toList();
-        return new Settle(decide.shard(), settlements);
+        return new Settle(decide.shard(), settlements, allowsPrefetch(decide.shard()) && sequence % 5 != 0);
     }
 
     private MessageLease lease(Shard shard, int back) {
@@ -347,12 +352,9 @@ final class QueueRun {
                 yield new Sent(fates);
             }
             case QueueCommand.Receive receive -> shard.receive(receive);
-            case Settle settle ->
-                new QueueResult.Settled(
-                        settle.settlements().stream().map(shard::settle).toList());
+            case Settle settle -> new QueueResult.Settled(shard.settle(settle));
             case QueueCommand.SettleAndReceive turn -> {
-                var settled =
-                        turn.settle().settlements().stream().map(shard::settle).toList();
+                var settled = shard.settle(turn.settle());
                 var received = shard.receive(turn.receive());
                 yield new SettledAndReceived(
                         settled, received instanceof Delivered delivered ? delivered.leases() : List.of());

@@ -14,6 +14,7 @@ import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.ReplicaDataGroups;
 import io.holdfast.web.SwitchableFeatureLevel;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -222,6 +223,31 @@ class QueueEdgeCasesTest {
         assertThat(http.post(queue + "/settle", "{\"receive\": " + options + "}")
                         .status())
                 .isEqualTo(501);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 2", "false, 4"})
+    void prefetchedMessagesFailByExpiryOnlyOnceStartedOrDuringAnUpgrade(
+            boolean isUpgraded, int dead, @Autowired ReplicaDataGroups groups) {
+        featureLevel.set(isUpgraded);
+        define("{\"failuresMax\": 1}");
+        IntStream.range(0, 4).forEach(_ -> http.post(queue + "/messages", "{}"));
+        var received = http.post(queue + "/receive", "{\"max\": 3}", "Prefer", "base64, prefetch")
+                .json();
+        var start = "{\"extends\": [{\"receipt\": %s, \"visibility\": \"1s\"}], \"receive\": {}}"
+                .formatted(received.at("/messages/0/receipt"));
+        var receipt = queue + "/receipts/" + received.at("/messages/1/receipt").asString();
+
+        var settled = http.post(queue + "/settle", start, "Prefer", "start, prefetch");
+        var extended = http.send(http.request(receipt, "Prefer", "start", "Content-Type", "application/json")
+                .method("PATCH", BodyPublishers.ofString("{\"visibility\": \"1s\"}")));
+        IntStream.range(0, groups.count()).forEach(group -> groups.group(group).pass(Duration.ofMinutes(1)));
+
+        assertThat(settled.json().path("messages")).hasSize(1);
+        assertThat(extended.status()).isEqualTo(200);
+        var stats = http.get(queue + "/stats").json();
+        assertThat(stats.path("dead").asInt()).isEqualTo(dead);
+        assertThat(stats.path("ready").asInt()).isEqualTo(4 - dead);
     }
 
     @Test

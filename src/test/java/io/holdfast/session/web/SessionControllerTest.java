@@ -2,6 +2,7 @@ package io.holdfast.session.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.FakeLeader;
 import io.holdfast.web.Http;
@@ -99,7 +100,8 @@ class SessionControllerTest {
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.text())
                 .isEqualTo("{\"session\":\"" + session
-                        + "\",\"ttlMillis\":3600000,\"remainingMillis\":3600000,\"featureLevel\":7}");
+                        + "\",\"ttlMillis\":3600000,\"remainingMillis\":3600000,\"featureLevel\":"
+                        + FeatureBound.CURRENT + "}");
     }
 
     @Test
