@@ -2,11 +2,13 @@ package io.holdfast.raft;
 
 import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.nodes.NodeRole;
+import io.holdfast.raft.StartupDecision.Step;
 import io.holdfast.raft.backup.ClusterRestore;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
 import io.holdfast.raft.group.NodeSetup;
+import io.holdfast.raft.membership.BootstrapDecision.Verdict;
 import io.holdfast.raft.membership.ClusterBootstrap;
 import io.holdfast.raft.membership.ClusterMembership;
 import io.holdfast.raft.membership.CoordinationGroupJoin;
@@ -24,16 +26,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes this node into its cluster and out of it, and owns its identity and Raft server. A data directory that has an
- * identity is recovered at once; with an empty one, the node first finds out from the others whether it founds the
- * cluster or joins it as a new peer.
+ * Takes this node into its cluster and out of it: carries out the {@link StartupDecision}, makes the transitions of the
+ * {@link NodeState}, and owns the node's identity and Raft server.
  */
 final class NodeParticipation {
 
@@ -62,16 +65,15 @@ final class NodeParticipation {
     private final RatisServerStarter engineStart;
     private final Executor threads;
     private final DataGroupMemberships dataGroupMemberships;
+    private final DiskInspection inspection;
+    private final AtomicReference<NodeState> state = new AtomicReference<>(new NodeState.Starting());
     private volatile Identity identity;
     private volatile @Nullable RatisServer ratisServer;
-    private volatile @Nullable CoordinationGroupJoin coordinationGroupJoin;
-    private volatile @Nullable String refusal;
+
+    /** Whether the process is shutting down, which it may do in any state. */
     private volatile boolean leaving;
 
-    /** The groups that must serve without this node before its outdated disk is replaced; empty if it is not outdated. */
-    private volatile List<String> outdatedGroups = List.of();
-
-    /** Answers other nodes meanwhile, because they may wait for a response before they vote. */
+    /** Answers other nodes while the disk is outdated, because they may wait for a response before they vote. */
     private volatile @Nullable PeerPort interimPort;
 
     NodeParticipation(
@@ -96,39 +98,53 @@ final class NodeParticipation {
         this.engineStart = engineStart;
         this.threads = threads;
         this.dataGroupMemberships = new DataGroupMemberships(threads, clusterMembership::placed);
+        this.inspection = new DiskInspection(setup, disk, groups, clusterMembership, this::refusal);
     }
 
-    /** Checks the data directory and prepares its groups; returns none unless the node belongs to a cluster. */
+    /**
+     * Decides what to do with the data directory, and prepares its groups.
+     *
+     * @return no groups unless they are to be opened
+     */
     List<Prepared> recover() {
-        var known = identity;
-        RoleCheck.requireJoinAddresses(setup);
-        clusterMembership.conflicts().requireNoRefusal();
-        if (known.removed() || known.clusterId().isEmpty()) {
-            return List.of();
+        var outcome = inspection.run(identity);
+        moveTo(carryOut(outcome.step(), outcome.prepared()));
+        return outcome.step() instanceof Step.Recover ? outcome.prepared() : List.of();
+    }
+
+    /** Returns the state that the step leads to. */
+    private NodeState carryOut(Step step, List<Prepared> prepared) {
+        return switch (step) {
+            case Step.Inspect _ -> throw new IllegalStateException("the findings have not decided the start");
+            case Step.Refuse(var reason) -> throw new ConfigurationRefusedException(reason);
+            case Step.StayRemoved _ -> new NodeState.Removed();
+            case Step.Bootstrap _ -> new NodeState.Empty();
+            case Step.Discard(var cause) -> {
+                quarantine(cause);
+                yield new NodeState.Empty();
+            }
+            case Step.AwaitMajority(var missingEntries) -> {
+                outdatedDisk.abandon();
+                outdatedDisk.record(missingEntries);
+                groups.forget();
+                yield new NodeState.Outdated(prepared.stream()
+                        .filter(one -> one.isOnDisk() || LocalGroups.isCoordination(one.group()))
+                        .map(one -> one.group().name())
+                        .toList());
+            }
+            case Step.Recover _ -> {
+                outdatedDisk.accept();
+                yield new NodeState.Joining();
+            }
+        };
+    }
+
+    /** Makes the transition if the table has it. A late answer thus cannot undo a removal or a refusal. */
+    private void moveTo(NodeState next) {
+        var before = state.getAndUpdate(current -> current.mayBecome(next) ? next : current);
+        if (before.mayBecome(next)) {
+            LOG.debug("node={} state={} was={}", identity.node(), next, before);
         }
-        var reason = ClusterBootstrap.refusal(setup.groups().dataGroups(), known.dataGroups());
-        if (reason != null) {
-            throw new ConfigurationRefusedException(reason);
-        }
-        var prepared = groups.prepare(known);
-        clusterMembership.conflicts().restoredFrom(restore.origin(known));
-        clusterMembership.greetings().recover(prepared);
-        clusterMembership.greetings().checkAtStart(prepared.getFirst().members());
-        var divergence = data.divergence(LocalGroups.COORDINATION);
-        if (divergence != null && rebuild.approvesNode(prepared)) {
-            quarantine(divergence.cause());
-            return List.of();
-        }
-        if (outdatedDisk.detect(known, prepared)) {
-            outdatedGroups = prepared.stream()
-                    .filter(one -> one.isOnDisk() || LocalGroups.isCoordination(one.group()))
-                    .map(one -> one.group().name())
-                    .toList();
-            groups.forget();
-            return List.of();
-        }
-        RoleCheck.requireSuitableDisk(setup.node().role(), known, prepared);
-        return prepared;
     }
 
     /** Sets all data aside, so that the node joins as if its disk were empty. A majority must have the data. */
@@ -139,7 +155,7 @@ final class NodeParticipation {
         LOG.warn("the data of this node was moved to {}; it joins with an empty disk", kept);
     }
 
-    private void replaceOutdatedDisk() {
+    private void replaceOutdatedDisk(List<String> outdatedGroups) {
         try {
             while (!leaving && !outdatedDisk.isDispensable(outdatedGroups)) {
                 Thread.sleep(EVIDENCE_INTERVAL);
@@ -149,7 +165,7 @@ final class NodeParticipation {
                 if (!leaving) {
                     closeInterimPort();
                     quarantine(Quarantine.OUTDATED);
-                    outdatedGroups = List.of();
+                    moveTo(new NodeState.Empty());
                     start(List.of());
                 }
             }
@@ -158,7 +174,7 @@ final class NodeParticipation {
         } catch (UncheckedIOException e) {
             storage.failed(e);
         } catch (RuntimeException e) {
-            refusal = "the outdated data cannot be replaced (" + e + "); fix the cause and restart this node";
+            refuse("the outdated data cannot be replaced (" + e + "); fix the cause and restart this node");
         }
     }
 
@@ -172,26 +188,33 @@ final class NodeParticipation {
 
     /** Starts the Raft server with the recovered groups. Joining the cluster continues in the background. */
     void start(List<Prepared> prepared) {
+        switch (state()) {
+            case NodeState.Removed _ -> clusterMembership.logRemoved(identity);
+            case NodeState.Outdated(var outdatedGroups) -> {
+                interimPort = engineStart.openPortOnly();
+                threads.execute(() -> replaceOutdatedDisk(outdatedGroups));
+            }
+            case NodeState.Empty _ -> {
+                ratisServer = engineStart.start(identity.node(), List.of());
+                threads.execute(this::bootstrap);
+            }
+            case NodeState.Joining _ -> reopen(prepared);
+            case NodeState.Refused(var reason) -> throw new ConfigurationRefusedException(reason);
+            case NodeState.Starting _, NodeState.Spare _, NodeState.Member _ ->
+                throw new IllegalStateException("a node cannot start as " + state());
+        }
+    }
+
+    private void reopen(List<Prepared> prepared) {
         var known = identity;
-        boolean isIn = !prepared.isEmpty();
-        if (known.removed()) {
-            clusterMembership.logRemoved(known);
-            return;
-        }
-        if (!outdatedGroups.isEmpty()) {
-            interimPort = engineStart.openPortOnly();
-            threads.execute(this::replaceOutdatedDisk);
-            return;
-        }
-        ratisServer = engineStart.start(isIn ? known.peer() : known.node(), prepared);
-        if (!isIn) {
-            threads.execute(this::join);
-            return;
-        }
+        ratisServer = engineStart.start(known.peer(), prepared);
         var voters = prepared.getFirst().members();
         if (voters.size() == 1) {
             // Two sole voters that start together find each other only now that their ports are open.
-            clusterMembership.greetings().checkAtStart(voters);
+            clusterMembership.greetings().greetAtStart(voters);
+        }
+        if (state() instanceof NodeState.Refused(var reason)) {
+            throw new ConfigurationRefusedException(reason);
         }
         LOG.info(
                 "recovered node={} peer={} cluster={} groups={} data={}",
@@ -211,20 +234,27 @@ final class NodeParticipation {
         return running;
     }
 
-    private void join() {
+    private void bootstrap() {
         boolean wasMember = !data.quarantine().entries().isEmpty();
         switch (clusterBootstrap.decide(identity, wasMember, () -> leaving)) {
-            case ClusterBootstrap.Verdict.Found found -> found(found.identity());
-            case ClusterBootstrap.Verdict.Rejoin rejoin -> rejoin(rejoin.identity());
-            case ClusterBootstrap.Verdict.Refuse refuse -> refusal = refuse.reason();
-            case ClusterBootstrap.Verdict.Wait _ -> LOG.debug("the node is stopping before it has joined the cluster");
+            case Verdict.Found(var founder, var knownNodes) -> {
+                setup.members().learn(knownNodes);
+                found(founder);
+            }
+            case Verdict.Rejoin(var newcomer, var knownNodes) -> {
+                setup.members().learn(knownNodes);
+                rejoin(newcomer);
+            }
+            case Verdict.Refuse(var reason) -> refuse(reason);
+            case Verdict.Wait _ -> LOG.debug("the node is stopping before it has joined the cluster");
         }
     }
 
     private void found(Identity founder) {
         engineStart.measureLinks(founder);
-        refusal = restore.install(founder);
-        if (refusal != null) {
+        var failure = restore.install(founder);
+        if (failure != null) {
+            refuse(failure);
             return;
         }
         clusterMembership.conflicts().restoredFrom(restore.origin(founder));
@@ -248,6 +278,7 @@ final class NodeParticipation {
     /** Excludes {@link #leave}, because a shutdown would not close a server that is still starting. */
     private synchronized void enterUnlessLeaving(Supplier<List<Prepared>> preparation) {
         if (!leaving) {
+            moveTo(new NodeState.Joining());
             enter(preparation.get());
         }
     }
@@ -271,6 +302,9 @@ final class NodeParticipation {
         var running = runningEngine();
         var coordination = prepared.getFirst();
         var role = setup.node().role();
+        if (role != NodeRole.AUTO) {
+            moveTo(new NodeState.Member());
+        }
         if (role != NodeRole.AUTO && !identity.peer().equals(identity.node())) {
             clusterMembership.metadataCopy().start(threads, coordination.group()::isMember);
         }
@@ -293,11 +327,14 @@ final class NodeParticipation {
                 setup.members(),
                 clusterMembership.admissions(),
                 context.leaving(),
-                clusterMembership::hasNoVacancy);
-        coordinationGroupJoin = join;
+                clusterMembership::hasNoVacancy,
+                hasVacancy -> moveTo(hasVacancy ? new NodeState.Joining() : new NodeState.Spare()));
         threads.execute(() -> {
             clusterMembership.registration().beforeJoining();
             join.enter(running, coordination.isOnDisk());
+            if (!leaving) {
+                moveTo(new NodeState.Member());
+            }
         });
         dataGroupMemberships.begin(prepared.subList(1, prepared.size()), identity, context, running);
     }
@@ -313,6 +350,7 @@ final class NodeParticipation {
             return false;
         }
         settle(identity.asRemoved());
+        moveTo(new NodeState.Removed());
         clusterMembership.logRemoved(identity);
         threads.execute(this::linger);
         return true;
@@ -341,14 +379,18 @@ final class NodeParticipation {
         return ratisServer;
     }
 
-    @Nullable
-    String refusal() {
-        return refusal != null ? refusal : clusterMembership.conflicts().refusal();
+    NodeState state() {
+        return Objects.requireNonNull(state.get());
     }
 
-    boolean isSpare() {
-        var join = coordinationGroupJoin;
-        return setup.node().role() == NodeRole.AUTO && join != null && join.isSpare() && !identity.removed();
+    /** Makes the process exit. Never blocks. */
+    void refuse(String reason) {
+        moveTo(new NodeState.Refused(reason));
+    }
+
+    @Nullable
+    String refusal() {
+        return state() instanceof NodeState.Refused(var reason) ? reason : null;
     }
 
     /** See {@link DataGroupMemberships#show}. */

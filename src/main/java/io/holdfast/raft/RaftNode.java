@@ -97,7 +97,7 @@ final class RaftNode {
                 codec,
                 peerClients,
                 clusterBootstrap,
-                new MembershipMaintenance.Node(this::identity, this::onRemoved),
+                new MembershipMaintenance.Node(this::identity, this::onRemoved, this::onRefused),
                 this::groups);
         this.figures = new LocalNodeFigures(disk, this::views);
         this.memory = new MemoryLimit(setup.members(), peerClients, this::groups, disk::room, runtime.heapBytes());
@@ -181,6 +181,10 @@ final class RaftNode {
             resigned = true;
             leaderCalls.close();
         }
+    }
+
+    private void onRefused(String reason) {
+        participation.refuse(reason);
     }
 
     private void noteChange() {
@@ -267,7 +271,7 @@ final class RaftNode {
     }
 
     boolean isSpare() {
-        return participation.isSpare();
+        return participation.state() instanceof NodeState.Spare;
     }
 
     ClusterMembership clusterMembership() {
@@ -279,7 +283,7 @@ final class RaftNode {
         return participation.ratisServer();
     }
 
-    /** Why this node cannot join the cluster that it found; null if it can. */
+    /** Why this node must exit; null unless it is {@linkplain NodeState.Refused refused}. */
     @Nullable
     String refusal() {
         return participation.refusal();

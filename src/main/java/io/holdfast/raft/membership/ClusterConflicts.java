@@ -1,7 +1,6 @@
 package io.holdfast.raft.membership;
 
 import io.holdfast.raft.config.ClusterProperties;
-import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.peer.GreetingMessage;
 import io.holdfast.raft.peer.PeerDirectory;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeer;
@@ -40,6 +40,7 @@ public final class ClusterConflicts {
     private final ClusterProperties cluster;
     private final PeerDirectory peerDirectory;
     private final Supplier<Identity> identity;
+    private final Consumer<String> onRefused;
 
     /** Holds the refusal, so that a restart does not serve the second cluster again. */
     private final Path marker;
@@ -49,30 +50,22 @@ public final class ClusterConflicts {
 
     private volatile @Nullable Notice replacedCluster;
     private volatile String restoredFrom = "";
-    private volatile @Nullable String refusal;
 
-    ClusterConflicts(NodeSetup setup, Supplier<Identity> identity) {
+    ClusterConflicts(NodeSetup setup, MembershipMaintenance.Node node) {
         this.cluster = setup.cluster();
         this.peerDirectory = setup.members();
-        this.identity = identity;
+        this.identity = node.identity();
+        this.onRefused = node.onRefused();
         this.marker = Objects.requireNonNull(setup.node().dataDir()).resolve("second-cluster");
     }
 
-    /** Throws if this node has yielded to another cluster, in this run or an earlier one. */
-    public void requireNoRefusal() {
+    /** Why this node has yielded to another cluster, in this run or an earlier one; null if it has not. */
+    public @Nullable String recordedRefusal() {
         try {
-            var reason = Files.exists(marker) ? Files.readString(marker) : refusal;
-            if (reason != null) {
-                throw new ConfigurationRefusedException(reason);
-            }
+            return Files.exists(marker) ? Files.readString(marker) : null;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + marker, e);
         }
-    }
-
-    /** Why this node must stop; null unless it has yielded to another cluster. */
-    public @Nullable String refusal() {
-        return refusal;
     }
 
     /** Sets the id of the cluster whose backup this node has restored; empty if there is none. */
@@ -167,7 +160,7 @@ public final class ClusterConflicts {
     }
 
     private synchronized void refuse(String cause, String address) {
-        if (refusal != null) {
+        if (Files.exists(marker)) {
             return;
         }
         var reason = cause + ". To join that one, move the contents of " + marker.getParent()
@@ -180,7 +173,7 @@ public final class ClusterConflicts {
         } catch (IOException e) {
             LOG.warn("cannot write {}: {}", marker, e.toString());
         }
-        refusal = reason;
+        onRefused.accept(reason);
     }
 
     /** The property with which this node finds a cluster at these addresses; {@code join} needs a list of one member. */

@@ -106,7 +106,7 @@ public final class ClusterMembership {
         this.registrar = new Registrar(nodeRegistry, failureDetector, features);
         this.registration = new NodeRegistration(setup, node.identity(), nodeRegistry, registrar, admissions);
         this.metadataCopy = new MetadataCopy(setup, codec, peerClients, node.identity());
-        this.conflicts = new ClusterConflicts(setup, node.identity());
+        this.conflicts = new ClusterConflicts(setup, node);
         this.greetings = new GreetingExchange(setup, peerClients, node.identity(), conflicts);
         this.founderGuard = new FounderGuard(setup, peerClients, nodeRegistry, node.identity(), conflicts);
         var registryReader = new RegistryReader(metadataCopy, groups);

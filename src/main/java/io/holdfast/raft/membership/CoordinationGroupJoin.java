@@ -8,6 +8,7 @@ import io.holdfast.raft.ratis.RatisServer;
 import io.holdfast.store.Identity;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.apache.ratis.protocol.RaftPeer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,12 +33,13 @@ public final class CoordinationGroupJoin {
     private final AdmissionRequests admissions;
     private final BooleanSupplier leaving;
     private final BooleanSupplier hasNoVacancy;
-    private volatile boolean spare;
+    private final Consumer<Boolean> onVacancy;
     private String loggedReason = "";
 
     /**
      * @param leaving whether this node is shutting down, or was removed
      * @param hasNoVacancy whether the cluster is known to have enough voters, so that no request is needed
+     * @param onVacancy receives with each answer of the leader whether it has a voter position for this node
      */
     public CoordinationGroupJoin(
             LocalGroup group,
@@ -45,18 +47,15 @@ public final class CoordinationGroupJoin {
             PeerDirectory peerDirectory,
             AdmissionRequests admissions,
             BooleanSupplier leaving,
-            BooleanSupplier hasNoVacancy) {
+            BooleanSupplier hasNoVacancy,
+            Consumer<Boolean> onVacancy) {
         this.group = group;
         this.identity = identity;
         this.peerDirectory = peerDirectory;
         this.admissions = admissions;
         this.leaving = leaving;
         this.hasNoVacancy = hasNoVacancy;
-    }
-
-    /** Whether the cluster already had enough voters at this node's last join request. */
-    public boolean isSpare() {
-        return spare;
+        this.onVacancy = onVacancy;
     }
 
     private boolean isLeaving() {
@@ -125,13 +124,13 @@ public final class CoordinationGroupJoin {
         }
         var answer = admissions.ask(group.name(), identity, part, 0);
         if (answer instanceof PeerResponse.Admission full && full.stage() == PeerResponse.Stage.FULL) {
-            spare = true;
+            onVacancy.accept(false);
             logReason("the cluster has enough voters; this node is a spare, unless its role is data");
             pause(SPARE_RETRY_MILLIS);
             return false;
         }
         if (answer instanceof PeerResponse.Admission admitted) {
-            spare = false;
+            onVacancy.accept(true);
             return admitted.stage() == wanted || admitted.stage() == PeerResponse.Stage.ADDED;
         }
         if (answer instanceof PeerResponse.Declined declined) {

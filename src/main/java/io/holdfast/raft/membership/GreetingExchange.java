@@ -65,10 +65,9 @@ public final class GreetingExchange {
                 .forEach(member -> peerDirectory.hint(peerDirectory.addressOf(member)));
     }
 
-    /** Greets all known addresses, and throws if a response shows that this node must not serve. */
-    public void checkAtStart(Collection<RaftPeer> voters) {
+    /** Greets all known addresses, and waits for the responses, any of which may make this node refuse to serve. */
+    public void greetAtStart(Collection<RaftPeer> voters) {
         greet(peerDirectory.allAddresses(), voters).join();
-        conflicts.requireNoRefusal();
     }
 
     /**

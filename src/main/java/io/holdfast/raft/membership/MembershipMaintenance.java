@@ -11,6 +11,7 @@ import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.store.Identity;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,8 +31,9 @@ public final class MembershipMaintenance {
      * This node.
      *
      * @param onRemoved is run when the cluster has removed the node
+     * @param onRefused receives the reason for which the node must exit
      */
-    public record Node(Supplier<Identity> identity, Runnable onRemoved) {}
+    public record Node(Supplier<Identity> identity, Runnable onRemoved, Consumer<String> onRefused) {}
 
     private final Node node;
     private final MetadataCopy metadataCopy;

@@ -68,28 +68,44 @@ public final class OutdatedDisk {
         this.sharedStorage = sharedStorage;
     }
 
-    /** Whether the disk is outdated, so that its groups must stay closed. No group is open yet. */
-    public boolean detect(Identity known, List<Prepared> prepared) {
-        var verdict = data.outdatedFile();
+    /** Which acknowledged entries the disk lacks; null if none are known to be missing. No group is open yet. */
+    public @Nullable String missingEntries(Identity known, List<Prepared> prepared) {
         var asked = new AcknowledgementCheck(setup, peerClients, known, prepared);
+        check = asked;
         try {
-            var missing = Files.exists(verdict) ? Files.readString(verdict) : asked.missingAtStart();
-            if (missing == null) {
-                check = asked;
-                holdBack(awaitsAllNodes && !asked.unansweredMembers().isEmpty());
-                return false;
-            }
-            // The node that knows of the missing entries forgets them when it restarts.
-            AtomicFile.write(verdict, out -> out.write(missing.getBytes(StandardCharsets.UTF_8)));
-            LOG.warn(
-                    "this disk is outdated: {}. node={} joins with an empty disk once a majority serves without it;"
-                            + " start all other nodes, or see docs/operate/nodes.md#a-machine-was-restored-from-a-snapshot",
-                    missing,
-                    known.node());
-            return true;
+            return Files.exists(data.outdatedFile()) ? Files.readString(data.outdatedFile()) : asked.missingAtStart();
         } catch (IOException e) {
-            throw new StorageRefusedException("this disk is outdated, and " + verdict + " cannot be used: " + e, e);
+            throw unusable(e);
         }
+    }
+
+    /** Called before the groups open. Their votes may have to wait for the nodes that have not answered. */
+    public void accept() {
+        holdBack(awaitsAllNodes && check != null && !check.unansweredMembers().isEmpty());
+    }
+
+    /** Stops checking the disk, whose groups are never opened. */
+    public void abandon() {
+        check = null;
+    }
+
+    /** Keeps the disk out of service across restarts, because the node that knows of the entries forgets them. */
+    public void record(String missingEntries) {
+        try {
+            AtomicFile.write(data.outdatedFile(), out -> out.write(missingEntries.getBytes(StandardCharsets.UTF_8)));
+        } catch (IOException e) {
+            throw unusable(e);
+        }
+        LOG.warn(
+                "this disk is outdated: {}. node={} joins with an empty disk once a majority serves without it;"
+                        + " start all other nodes, or see docs/operate/nodes.md#a-machine-was-restored-from-a-snapshot",
+                missingEntries,
+                setup.node().id());
+    }
+
+    private StorageRefusedException unusable(IOException cause) {
+        return new StorageRefusedException(
+                "this disk is outdated, and " + data.outdatedFile() + " cannot be used: " + cause, cause);
     }
 
     /** Whether a majority of each of these groups confirms its leader. The local replicas must be closed. */

@@ -1,0 +1,54 @@
+package io.holdfast.raft;
+
+import io.holdfast.raft.StartupDecision.Step;
+import io.holdfast.raft.group.LocalGroups;
+import io.holdfast.raft.group.LocalGroups.Prepared;
+import io.holdfast.raft.group.NodeSetup;
+import io.holdfast.raft.membership.ClusterMembership;
+import io.holdfast.store.Identity;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the facts for the {@link StartupDecision} from the data directory and the other nodes.
+ *
+ * @param objection why another node's response forbids this node to serve; null if none does
+ */
+record DiskInspection(
+        NodeSetup setup,
+        NodeParticipation.Disk disk,
+        LocalGroups groups,
+        ClusterMembership membership,
+        Supplier<@Nullable String> objection) {
+
+    /** @param prepared the groups, none of which is open; empty if the identity has decided */
+    record Outcome(Step step, List<Prepared> prepared) {}
+
+    Outcome run(Identity identity) {
+        var settings = new StartupDecision.Settings(
+                setup.node().role(), setup.members().joins(), setup.groups().dataGroups());
+        var recorded = new StartupDecision.Disk(identity, membership.conflicts().recordedRefusal());
+        var step = StartupDecision.of(settings, recorded, null);
+        if (!(step instanceof Step.Inspect)) {
+            return new Outcome(step, List.of());
+        }
+        var prepared = groups.prepare(identity);
+        return new Outcome(StartupDecision.of(settings, recorded, findings(identity, prepared)), prepared);
+    }
+
+    private StartupDecision.Findings findings(Identity identity, List<Prepared> prepared) {
+        var coordination = prepared.getFirst();
+        membership.conflicts().restoredFrom(disk.restore().origin(identity));
+        membership.greetings().recover(prepared);
+        membership.greetings().greetAtStart(coordination.members());
+        var divergence = disk.data().divergence(LocalGroups.COORDINATION);
+        var discarded = divergence != null && disk.rebuild().approvesNode(prepared) ? divergence.cause() : null;
+        return new StartupDecision.Findings(
+                coordination.lastIndex() >= 0,
+                prepared.stream().skip(1).anyMatch(Prepared::isOnDisk),
+                objection.get(),
+                discarded,
+                discarded == null ? disk.outdated().missingEntries(identity, prepared) : null);
+    }
+}
