@@ -134,13 +134,11 @@ final class PeerRequestDispatcher {
             case PeerRequest.DropSnapshot asked -> self.snapshotCopies().drop(asked.copy());
             case PeerRequest.AskLeaderLoss asked ->
                 inGroup(asked.group(), group -> self.leaderLossDetector().probe(group, asked.leader()));
-            case PeerRequest.AskPositions asked -> self.acknowledgedPositions().of(asked.peer());
             case PeerRequest.AskAcknowledged asked ->
                 self.acknowledgedPositions().historyOf(asked.peer());
             case PeerRequest.AskHash asked ->
                 inGroup(asked.group(), group -> self.verifier().hashOf(group, asked.index()));
             case PeerRequest.ExchangeVerdicts asked -> self.verifier().exchange(asked.own());
-            case PeerRequest.AskToRebuild _ -> new PeerResponse.Declined("upgrade this node to rebuild its replicas");
             case PeerRequest.ReportPositions report -> {
                 self.acknowledgedPositions().heard(report);
                 yield new PeerResponse.Noted();

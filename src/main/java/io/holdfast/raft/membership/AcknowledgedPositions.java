@@ -7,7 +7,6 @@ import io.holdfast.raft.peer.PeerRequest.ReportPositions;
 import io.holdfast.raft.peer.PeerResponse.Acknowledged;
 import io.holdfast.raft.peer.PeerResponse.Acknowledgement;
 import io.holdfast.raft.peer.PeerResponse.Position;
-import io.holdfast.raft.peer.PeerResponse.Positions;
 import io.holdfast.raft.ratis.LeaderPosition;
 import io.holdfast.raft.ratis.PeerContacts;
 import java.util.ArrayDeque;
@@ -16,7 +15,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
@@ -176,14 +174,5 @@ public final class AcknowledgedPositions {
                             TimeUnit.NANOSECONDS.toMillis(now - learned.nanos())))));
         }
         return new Acknowledged(all);
-    }
-
-    /** The peer's latest positions, for a node below feature level 3. */
-    public Positions of(String peer) {
-        var latest = new TreeMap<String, Position>();
-        for (var one : historyOf(peer).acknowledgements()) {
-            latest.put(one.group(), new Position(one.group(), one.index()));
-        }
-        return new Positions(List.copyOf(latest.values()));
     }
 }

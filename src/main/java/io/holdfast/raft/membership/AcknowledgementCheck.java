@@ -1,7 +1,6 @@
 package io.holdfast.raft.membership;
 
 import static io.holdfast.raft.peer.PeerClients.expect;
-import static io.holdfast.raft.peer.PeerClients.isUnknownRequest;
 
 import io.holdfast.nodes.NodeRecord;
 import io.holdfast.raft.group.LocalGroups;
@@ -13,7 +12,6 @@ import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerResponse.Acknowledged;
 import io.holdfast.raft.peer.PeerResponse.Acknowledgement;
-import io.holdfast.raft.peer.PeerResponse.Positions;
 import io.holdfast.store.Identity;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -100,24 +98,16 @@ final class AcknowledgementCheck {
     String missingAtStart() {
         String missing = null;
         for (int attempt = 0; attempt < ATTEMPTS_AT_START && missing == null; attempt++) {
-            missing = missing(
-                    address -> ask(address).exceptionallyCompose(failure -> askEarlierVersion(address, failure)));
+            missing = missing(this::ask);
         }
         openedNanos = System.nanoTime();
         return missing;
     }
 
-    /**
-     * Queries the nodes that have not responded yet, once. Nodes of earlier versions cannot report when they learned a
-     * position.
-     */
+    /** Queries the nodes that have not responded yet, once. */
     @Nullable
     String missingLater() {
-        return missing(address -> ask(address)
-                .thenApply(this::learnedBeforeStart)
-                .exceptionallyCompose(failure -> isUnknownRequest(failure)
-                        ? CompletableFuture.completedFuture(List.of())
-                        : CompletableFuture.failedFuture(failure)));
+        return missing(address -> ask(address).thenApply(this::learnedBeforeStart));
     }
 
     /** The addresses of the members that have not answered. Other nodes are asked too, but never awaited. */
@@ -233,17 +223,6 @@ final class AcknowledgementCheck {
         return peerClients
                 .ask(address, new PeerRequest.AskAcknowledged(whose), RPC_TIMEOUT_MILLIS)
                 .thenApply(answer -> expect(Acknowledged.class, answer).acknowledgements());
-    }
-
-    private CompletableFuture<List<Acknowledgement>> askEarlierVersion(String address, Throwable failure) {
-        if (!isUnknownRequest(failure)) {
-            return CompletableFuture.failedFuture(failure);
-        }
-        return peerClients
-                .ask(address, new PeerRequest.AskPositions(peer), RPC_TIMEOUT_MILLIS)
-                .thenApply(answer -> expect(Positions.class, answer).positions().stream()
-                        .map(one -> new Acknowledgement(one.group(), one.index(), 0, 0))
-                        .toList());
     }
 
     /**

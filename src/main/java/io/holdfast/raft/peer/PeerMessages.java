@@ -10,6 +10,9 @@ import java.util.List;
  */
 public final class PeerMessages {
 
+    /** Reserves the number of a message that only releases up to 0.1.0-M3 send. */
+    private record Retired() {}
+
     private static final List<Class<? extends Record>> TYPES = List.of(
             PeerRequest.Introduce.class,
             PeerRequest.TermOf.class,
@@ -45,8 +48,8 @@ public final class PeerMessages {
             PeerResponse.SnapshotBytes.class,
             PeerRequest.DropSnapshot.class,
             PeerRequest.ReportPositions.class,
-            PeerRequest.AskPositions.class,
-            PeerResponse.Positions.class,
+            Retired.class,
+            Retired.class,
             PeerRequest.AskLeaderLoss.class,
             PeerResponse.LeaderLoss.class,
             PeerRequest.AskAcknowledged.class,
@@ -55,7 +58,7 @@ public final class PeerMessages {
             PeerResponse.Hash.class,
             PeerRequest.ExchangeVerdicts.class,
             PeerResponse.Verdicts.class,
-            PeerRequest.AskToRebuild.class,
+            Retired.class,
             PeerRequest.AskLoad.class,
             PeerResponse.Load.class,
             PeerRequest.ConfirmIndexWithTerm.class,
@@ -94,7 +97,7 @@ public final class PeerMessages {
 
     /** The type of an encoded message, from its first byte. */
     static Class<? extends Record> typeOf(byte[] bytes) {
-        if (bytes.length == 0 || bytes[0] < 0 || bytes[0] >= TYPES.size()) {
+        if (bytes.length == 0 || bytes[0] < 0 || bytes[0] >= TYPES.size() || TYPES.get(bytes[0]) == Retired.class) {
             throw new UnreadableEntryException("unknown message between nodes");
         }
         return TYPES.get(bytes[0]);

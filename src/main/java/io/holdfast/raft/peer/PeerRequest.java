@@ -127,15 +127,12 @@ public sealed interface PeerRequest {
 
     /**
      * Tells the node how much of each group's log this peer has acknowledged. Nodes of earlier versions do not support
-     * this request, nor the next.
+     * this request.
      */
     record ReportPositions(String peer, List<PeerResponse.Position> positions) implements PeerRequest {}
 
-    /** Requests the recorded positions of this peer, which is about to start; used below feature level 3. */
-    record AskPositions(String peer) implements PeerRequest {}
-
     /**
-     * Requests the recorded positions of this peer, with their ages. This request and the next three require feature
+     * Requests the recorded positions of this peer, with their ages. This request and the next two require feature
      * level 3.
      */
     record AskAcknowledged(String peer) implements PeerRequest {}
@@ -145,9 +142,6 @@ public sealed interface PeerRequest {
 
     /** Sends the verdicts on the sender's replicas, and requests those on the recipient's. */
     record ExchangeVerdicts(ReplicaVerification.NodeReport own) implements PeerRequest {}
-
-    /** Sent only by release 0.1.0-M3, before it discards all its data; always declined. */
-    record AskToRebuild(ReplicaVerification.NodeReport own) implements PeerRequest {}
 
     /**
      * Asks whether the process of this peer, the leader of the group, has ended. Nodes of earlier versions do not

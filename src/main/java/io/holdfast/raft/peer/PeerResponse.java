@@ -134,9 +134,6 @@ public sealed interface PeerResponse {
     /** A part of a copied snapshot; empty at the end of the file. */
     record SnapshotBytes(Payload bytes) implements PeerResponse {}
 
-    /** The positions that the node has recorded for another node; groups without a record are omitted. */
-    record Positions(List<Position> positions) implements PeerResponse {}
-
     /** The highest committed log index of a group that a peer has acknowledged. */
     record Position(String group, long index) {}
 
