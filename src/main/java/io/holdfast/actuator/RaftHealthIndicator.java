@@ -9,7 +9,10 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
-/** Reports {@link NodeReadiness}. A spare has no groups and forwards requests, so it is ready if it knows the leader. */
+/**
+ * Reports {@link NodeReadiness}. A spare has no groups and forwards requests, so it is ready if it knows the leader. No
+ * node is ready while blocked links isolate it.
+ */
 @Component
 class RaftHealthIndicator implements HealthIndicator {
 
@@ -30,7 +33,11 @@ class RaftHealthIndicator implements HealthIndicator {
         boolean isReady = isSpare
                 ? coordinationGroup.leader() != null
                 : readiness.isReady(view, verification.own(), System.nanoTime());
-        var health = isReady ? Health.up() : Health.down();
+        var isolation = coordinationGroup.isolation();
+        var health = isReady && isolation == null ? Health.up() : Health.down();
+        if (isolation != null) {
+            health.withDetail("isolation", isolation);
+        }
         if (isSpare) {
             health.withDetail("spare", true);
         }

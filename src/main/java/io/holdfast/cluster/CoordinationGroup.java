@@ -122,6 +122,16 @@ public interface CoordinationGroup {
         return true;
     }
 
+    /** Describes the blocked link between this node and the leader, which serves other nodes; null if there is none. */
+    default @Nullable String leaderObstacle() {
+        return null;
+    }
+
+    /** Why this node is unready because of blocked links to the leaders of any groups; null if it is not. */
+    default @Nullable String isolation() {
+        return null;
+    }
+
     /** Whether this node is a spare, and so has no replica of the cluster state; cheap. */
     default boolean isSpare() {
         return false;

@@ -28,6 +28,9 @@ public interface DataGroup {
     @Nullable
     ClusterNode leader();
 
+    /** Throws a {@link NoLeaderException} if a blocked link separates this node from the leader, so that retries are futile. */
+    default void requireLink() {}
+
     /**
      * Commits and applies the request through the group's leader, on whichever node that is, and returns its result.
      *

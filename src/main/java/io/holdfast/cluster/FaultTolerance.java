@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How many further failures leave every group with a majority, in the worst case. It is computed from the groups'
- * actual members; those that have failed, that no leader reaches, or whose replica is contradicted, count as lost.
+ * actual members; those that have failed, that no leader reaches, that are behind a blocked link, or whose replica is
+ * contradicted, count as lost.
  *
  * @param limitedBy the group that tolerates the least
  * @param reason why that group tolerates no more
@@ -33,9 +34,15 @@ public record FaultTolerance(
         if (view.members().values().stream().anyMatch(List::isEmpty)) {
             return null;
         }
-        var failed = nodes(view, node -> node.state() == PeerState.FAILED);
+        // A node behind a blocked link is running, although the responding node may not reach it.
+        var running =
+                view.nodes().stream().flatMap(node -> node.blocked().stream()).toList();
+        var failed = nodes(
+                view,
+                node -> node.state() == PeerState.FAILED
+                        && !running.contains(node.member().node()));
         var groups = new ArrayList<Quorum>();
-        var warnings = new ArrayList<String>();
+        var warnings = blockedLinks(view);
         view.members().forEach((group, members) -> {
             var lost = new ArrayList<>(failed);
             for (var report : reports) {
@@ -45,6 +52,8 @@ public record FaultTolerance(
                             .formatted(group, report.node(), report.verdictIn(group)));
                 }
             }
+            lost.addAll(disconnected(
+                    view, members.stream().filter(node -> !lost.contains(node)).toList()));
             for (var node : nodes(view, status -> status.leaderless().contains(group))) {
                 if (members.contains(node) && !lost.contains(node)) {
                     lost.add(node);
@@ -69,6 +78,41 @@ public record FaultTolerance(
                 weakest.name(),
                 weakest.describe(),
                 List.copyOf(warnings));
+    }
+
+    private static List<String> blockedLinks(ClusterView view) {
+        var warnings = new ArrayList<String>();
+        for (var from : view.nodes()) {
+            for (var to : view.nodes()) {
+                if (from.blocked().contains(to.member().node())) {
+                    warnings.add("%s cannot connect to %s at %s, although both are running; allow these connections"
+                            .formatted(
+                                    from.member().node(),
+                                    to.member().node(),
+                                    to.member().address()));
+                }
+            }
+        }
+        return warnings;
+    }
+
+    /** The members that do not count, those with the most blocked links first, until all others are connected. */
+    private static List<String> disconnected(ClusterView view, List<String> members) {
+        var links = new ArrayList<List<String>>();
+        view.nodes()
+                .forEach(from -> from.blocked()
+                        .forEach(to -> links.add(List.of(from.member().node(), to))));
+        links.removeIf(link -> !members.containsAll(link));
+        var excluded = new ArrayList<String>();
+        while (!links.isEmpty()) {
+            var worst = Collections.max(
+                    members,
+                    Comparator.comparingLong(node ->
+                            links.stream().filter(link -> link.contains(node)).count()));
+            excluded.add(worst);
+            links.removeIf(link -> link.contains(worst));
+        }
+        return excluded;
     }
 
     private static List<String> nodes(ClusterView view, Predicate<NodeStatus> condition) {

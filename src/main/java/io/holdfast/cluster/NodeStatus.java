@@ -10,6 +10,7 @@ import java.util.List;
  *     it of other nodes
  * @param lastContactMillis time since it last answered this node; -1 if it never has
  * @param leaderless the groups in which no leader reaches it
+ * @param blocked the running nodes that it cannot connect to
  */
 public record NodeStatus(
         ClusterNode member,
@@ -17,11 +18,12 @@ public record NodeStatus(
         PeerState state,
         long matchIndex,
         long lastContactMillis,
-        List<String> leaderless) {
+        List<String> leaderless,
+        List<String> blocked) {
 
-    /** A node that has reported no lost contact with a leader. */
+    /** A node that has reported no lost contact with a leader or another node. */
     public NodeStatus(
             ClusterNode member, MembershipState standing, PeerState state, long matchIndex, long lastContactMillis) {
-        this(member, standing, state, matchIndex, lastContactMillis, List.of());
+        this(member, standing, state, matchIndex, lastContactMillis, List.of(), List.of());
     }
 }

@@ -41,7 +41,7 @@ record DiskInspection(
         var coordination = prepared.getFirst();
         membership.conflicts().restoredFrom(disk.restore().origin(identity));
         membership.greetings().recover(prepared);
-        membership.greetings().greetAtStart(coordination.members());
+        membership.greetings().greetAtStart(identity, coordination.members());
         var divergence = disk.data().divergence(LocalGroups.COORDINATION);
         var discarded = divergence != null && disk.rebuild().approvesNode(prepared) ? divergence.cause() : null;
         return new StartupDecision.Findings(

@@ -10,6 +10,7 @@ import io.holdfast.cluster.OverloadedException;
 import io.holdfast.raft.config.GroupProperties;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.peer.LeaderCalls;
+import io.holdfast.raft.peer.LeaderLinks;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
@@ -40,11 +41,12 @@ final class LeaderRequest {
             Supplier<@Nullable LocalGroup> here,
             PeerDirectory members,
             Supplier<@Nullable ClusterNode> hintedLeader,
+            LeaderLinks links,
             LeaderCalls leaderCalls,
             GroupProperties properties) {
 
         Dependencies by(LeaderCalls other) {
-            return new Dependencies(group, here, members, hintedLeader, other, properties);
+            return new Dependencies(group, here, members, hintedLeader, links, other, properties);
         }
 
         /**
@@ -135,8 +137,8 @@ final class LeaderRequest {
     }
 
     /**
-     * Waits briefly before the next attempt; false if no time is left for one, or there has been no leader for too
-     * long.
+     * Waits briefly before the next attempt; false if no time is left for one, there has been no leader for too long, or
+     * the link to the leader is blocked.
      */
     private boolean pause() {
         long now = System.nanoTime();
@@ -144,7 +146,8 @@ final class LeaderRequest {
             leaderSeenNanos = now;
         }
         boolean leaderless = now - leaderSeenNanos > leaderWaitNanos;
-        if (now + PAUSE_NANOS - deadlineNanos > 0 || (leaderless && !uncertain)) {
+        boolean isBlocked = context.links().obstacle(context.group()) != null;
+        if (now + PAUSE_NANOS - deadlineNanos > 0 || (leaderless && !uncertain) || isBlocked) {
             return false;
         }
         LockSupport.parkNanos(PAUSE_NANOS);
@@ -156,6 +159,7 @@ final class LeaderRequest {
         if (here != null && here.leads()) {
             return task.local().run(here, uncertain);
         }
+        context.links().require(context.group());
         var target = target(here);
         if (target == null) {
             throw new NoLeaderException(

@@ -211,7 +211,7 @@ final class NodeParticipation {
         var voters = prepared.getFirst().members();
         if (voters.size() == 1) {
             // Two sole voters that start together find each other only now that their ports are open.
-            clusterMembership.greetings().greetAtStart(voters);
+            clusterMembership.greetings().greetAtStart(known, voters);
         }
         if (state() instanceof NodeState.Refused(var reason)) {
             throw new ConfigurationRefusedException(reason);
@@ -269,6 +269,12 @@ final class NodeParticipation {
     }
 
     private void rejoin(Identity newcomer) {
+        // Joining would remove the older peer of this name, so that must not be running.
+        clusterMembership.greetings().greetAtStart(newcomer, List.of());
+        if (state() instanceof NodeState.Refused) {
+            data.discardIdentity();
+            return;
+        }
         engineStart.measureLinks(newcomer);
         settle(newcomer);
         LOG.warn("this disk is empty: node={} joining as peer={}", newcomer.node(), newcomer.peer());

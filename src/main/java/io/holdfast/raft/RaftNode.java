@@ -97,7 +97,8 @@ final class RaftNode {
                 codec,
                 peerClients,
                 clusterBootstrap,
-                new MembershipMaintenance.Node(this::identity, this::onRemoved, this::onRefused),
+                new MembershipMaintenance.Node(
+                        this::identity, this::onRemoved, this::onRefused, this::declinesLeadership),
                 this::groups);
         this.figures = new LocalNodeFigures(disk, this::views);
         this.memory = new MemoryLimit(setup.members(), peerClients, this::groups, disk::room, runtime.heapBytes());
@@ -108,6 +109,7 @@ final class RaftNode {
                 setup.groups().requestTimeout(),
                 peerClients,
                 verdicts,
+                clusterMembership.links(),
                 codec,
                 setup.responders(),
                 gates,
@@ -121,7 +123,7 @@ final class RaftNode {
                 setup.cluster().name(),
                 dataGroups,
                 this::identity,
-                () -> resigned || sharedStorage.hasStalled() || httpWatchdog.declinesLeadership(),
+                this::declinesLeadership,
                 clusterMembership.nodeRegistry(),
                 clusterMembership.registrar(),
                 clusterMembership.founderGuard(),
@@ -147,7 +149,8 @@ final class RaftNode {
                 .toList();
         this.leaderCalls = new LeaderCalls(peerClients);
         var hints = clusterMembership.leaderHints();
-        this.ports = RoutedDataGroups.of(setup, groups, hints, leaderCalls, codec, verifier::divergences);
+        this.ports = RoutedDataGroups.of(
+                setup, groups, hints, clusterMembership.links(), leaderCalls, codec, verifier::divergences);
         this.backup = new SnapshotBackup(
                 setup, this::clusterId, groups, ports, this::leader, peerClients, requestRouter::answer);
         this.groupTicker = new GroupTicker(groups::all);
@@ -185,6 +188,10 @@ final class RaftNode {
 
     private void onRefused(String reason) {
         participation.refuse(reason);
+    }
+
+    private boolean declinesLeadership() {
+        return resigned || sharedStorage.hasStalled() || httpWatchdog.declinesLeadership();
     }
 
     private void noteChange() {

@@ -168,6 +168,16 @@ final class RatisCoordinationGroup implements CoordinationGroup, SessionLeases {
     }
 
     @Override
+    public @Nullable String leaderObstacle() {
+        return raftNode.clusterMembership().links().obstacle(GROUP);
+    }
+
+    @Override
+    public @Nullable String isolation() {
+        return raftNode.clusterMembership().links().isolation();
+    }
+
+    @Override
     public boolean isSpare() {
         return raftNode.isSpare();
     }

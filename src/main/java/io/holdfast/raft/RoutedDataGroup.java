@@ -78,6 +78,11 @@ final class RoutedDataGroup implements DataGroup {
     }
 
     @Override
+    public void requireLink() {
+        context.links().require(name());
+    }
+
+    @Override
     public DataGroupReply submit(Request request, Payload note) {
         return submit(request, note, context.leaderCalls(), false);
     }

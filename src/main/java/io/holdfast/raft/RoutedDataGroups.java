@@ -5,6 +5,7 @@ import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.membership.LeaderHints;
 import io.holdfast.raft.peer.LeaderCalls;
+import io.holdfast.raft.peer.LeaderLinks;
 import io.holdfast.wire.Codec;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ record RoutedDataGroups(List<RoutedDataGroup> groups) implements DataGroups {
             NodeSetup setup,
             LocalGroups groups,
             LeaderHints leaderHints,
+            LeaderLinks links,
             LeaderCalls leaderCalls,
             Codec codec,
             ToLongFunction<String> divergences) {
@@ -33,6 +35,7 @@ record RoutedDataGroups(List<RoutedDataGroup> groups) implements DataGroups {
                     () -> groups.named(name),
                     setup.members(),
                     () -> leaderHints.leader(name),
+                    links,
                     leaderCalls,
                     setup.groups());
             made.add(new RoutedDataGroup(

@@ -62,6 +62,24 @@ class FaultToleranceTest {
         assertThat(tolerance.warnings()).hasSize(warnings);
     }
 
+    /** The responding node, //1, considers //3 failed because it cannot connect to it. */
+    @Test
+    void blockedLinksAreNamedAndCostOnlyTheNodeThatTheyHaveInCommon() {
+        var members = Map.of("coordination", List.of("//1", "//2", "//3", "//4", "//5"));
+
+        var tolerance = tolerance(
+                members,
+                List.of(),
+                new NodeStatus(node("//1"), MembershipState.VOTER, PeerState.ALIVE, 0, 0, List.of(), List.of("//3")),
+                new NodeStatus(node("//3"), MembershipState.VOTER, PeerState.FAILED, 0, 0, List.of(), List.of("//2")),
+                status("//2", MembershipState.VOTER, PeerState.ALIVE));
+
+        assertThat(tolerance.nodes()).isEqualTo(1);
+        assertThat(tolerance.warnings())
+                .hasSize(2)
+                .anyMatch(warning -> warning.startsWith("//1 cannot connect to //3 at 127.0.0.1:7081"));
+    }
+
     @Test
     void weakestGroupLimitsTheCluster() {
         var members =

@@ -61,6 +61,7 @@ class LeaderRequestTest {
     private final PeerClients peerClients = new PeerClients(messages);
     private final Peer bob = new Peer();
     private final Peer carol = new Peer();
+    private String obstacle;
 
     /** Returns the scripted responses in order, and then repeats the last one. */
     private final class Peer {
@@ -96,6 +97,17 @@ class LeaderRequestTest {
         bob.server.stop();
         carol.server.stop();
         threads.shutdownNow();
+    }
+
+    @Test
+    void requestBehindABlockedLinkFailsWithoutBeingSent() {
+        bob.answers(DONE);
+        obstacle = "n1 cannot connect to n2";
+
+        assertThatThrownBy(() -> port(Duration.ofDays(1), Duration.ofDays(1)).submit(take("k")))
+                .isInstanceOf(NoLeaderException.class)
+                .hasMessage(obstacle);
+        assertThat(bob.asked).isEmpty();
     }
 
     @Test
@@ -198,6 +210,7 @@ class LeaderRequestTest {
                 () -> null,
                 PeerDirectory.of(node, new ClusterProperties("test", members), 8081),
                 () -> null,
+                _ -> obstacle,
                 new LeaderCalls(peerClients),
                 new GroupProperties(1, 3, time, leaderWait));
         return new RoutedDataGroup(context, codec, time, () -> 0);

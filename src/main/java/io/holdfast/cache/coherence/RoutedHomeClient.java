@@ -41,6 +41,7 @@ final class RoutedHomeClient implements HomeClient {
     @Override
     public CoherenceMessage.ReadReply ask(CacheKey key, long incarnation, long deadlineNanos) {
         while (true) {
+            group.requireLink();
             try {
                 return attempt(key, incarnation, deadlineNanos);
             } catch (ClusterException e) {

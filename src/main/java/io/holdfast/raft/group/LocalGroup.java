@@ -19,6 +19,7 @@ import io.holdfast.raft.log.LeaderClock;
 import io.holdfast.raft.log.LeaderTasks;
 import io.holdfast.raft.log.ProposalBatch;
 import io.holdfast.raft.log.ProposalBatcher;
+import io.holdfast.raft.peer.LeaderLinks;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
@@ -79,6 +80,7 @@ public final class LocalGroup implements AutoCloseable {
             Duration requestTimeout,
             PeerClients peerClients,
             PeerVerdicts verdicts,
+            LeaderLinks links,
             io.holdfast.wire.Codec codec,
             List<LeaderResponder> responders,
             GroupGates gates,
@@ -102,7 +104,7 @@ public final class LocalGroup implements AutoCloseable {
                 dependencies.peerClients(),
                 timeout.toMillis(),
                 () -> dependencies.codec().isReadableEverywhere(FeatureBound.TOPOLOGY) ? ownTermConfirmation() : null);
-        this.reads = new ReadFreshness(this, readIndex, timeout);
+        this.reads = new ReadFreshness(this, readIndex, dependencies.links(), timeout);
         this.leaderTasks = new LeaderTasks(state, new LeaderClock(System::nanoTime), new LeaderTasks.Lead() {
             @Override
             public void confirm() {

@@ -2,6 +2,7 @@ package io.holdfast.raft.group;
 
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.TermConfirmation;
+import io.holdfast.raft.peer.LeaderLinks;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -13,12 +14,14 @@ final class ReadFreshness {
 
     private final LocalGroup group;
     private final ReadIndex readIndex;
+    private final LeaderLinks links;
     private final long intervalNanos;
 
     /** @param timeout how long a read may wait */
-    ReadFreshness(LocalGroup group, ReadIndex readIndex, Duration timeout) {
+    ReadFreshness(LocalGroup group, ReadIndex readIndex, LeaderLinks links, Duration timeout) {
         this.group = group;
         this.readIndex = readIndex;
+        this.links = links;
         this.intervalNanos = timeout.toNanos();
     }
 
@@ -28,6 +31,7 @@ final class ReadFreshness {
         var trust = group.state().trust();
         while (true) {
             trust.requireNotRevoked();
+            links.require(group.name());
             try {
                 group.state().awaitApplied(readIndex.confirm(), deadline);
                 trust.requireToAnswer();

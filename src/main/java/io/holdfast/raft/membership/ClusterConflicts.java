@@ -32,8 +32,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClusterConflicts {
 
-    private record Notice(String error, long nanos) {}
-
     private static final Duration NOTICE_VALIDITY = Duration.ofSeconds(10);
     private static final Logger LOG = LoggerFactory.getLogger(ClusterConflicts.class);
 
@@ -48,7 +46,9 @@ public final class ClusterConflicts {
     /** A description of each known node that belongs to another cluster. */
     private final Map<String, String> errors = new ConcurrentHashMap<>();
 
-    private volatile @Nullable Notice replacedCluster;
+    /** When each passing conflict was last observed, by its description. */
+    private final Map<String, Long> notices = new ConcurrentHashMap<>();
+
     private volatile String restoredFrom = "";
 
     ClusterConflicts(NodeSetup setup, MembershipMaintenance.Node node) {
@@ -80,21 +80,28 @@ public final class ClusterConflicts {
     /** The unresolved conflicts, each with its remedy. */
     public List<String> errors() {
         errors.keySet().removeIf(node -> peerDirectory.node(node) == null);
-        var recent = Stream.ofNullable(replacedCluster)
-                .filter(one -> System.nanoTime() - one.nanos() < NOTICE_VALIDITY.toNanos());
-        return Stream.concat(errors.values().stream(), recent.map(Notice::error))
+        dropOldNotices();
+        return Stream.concat(errors.values().stream(), notices.keySet().stream())
                 .sorted()
                 .toList();
     }
 
-    /** Reports a leader of the cluster that this node has restored. Nodes up to 0.1.0-M4 do not stop by themselves. */
-    void observeReplacedLeader(String address) {
-        var error = "this cluster was restored from one that is still serving at " + address
-                + ", so both grant locks; stop all nodes of one of them";
-        if (!errors().contains(error)) {
+    /** Logs a conflict, and reports it until it has not been observed for a while. */
+    void notice(String error) {
+        dropOldNotices();
+        if (notices.put(error, System.nanoTime()) == null) {
             LOG.error(error);
         }
-        replacedCluster = new Notice(error, System.nanoTime());
+    }
+
+    private void dropOldNotices() {
+        notices.values().removeIf(nanos -> System.nanoTime() - nanos > NOTICE_VALIDITY.toNanos());
+    }
+
+    /** Reports a leader of the cluster that this node has restored. Nodes up to 0.1.0-M4 do not stop by themselves. */
+    void observeReplacedLeader(String address) {
+        notice("this cluster was restored from one that is still serving at " + address
+                + ", so both grant locks; stop all nodes of one of them");
     }
 
     /** Records whether a known node belongs to another cluster. */

@@ -64,6 +64,7 @@ public final class ClusterMembership {
     private final FounderGuard founderGuard;
     private final ClusterConflicts conflicts;
     private final GreetingExchange greetings;
+    private final LinkSurvey links;
     private final int voters;
     private final int dataGroups;
 
@@ -107,15 +108,24 @@ public final class ClusterMembership {
         this.registration = new NodeRegistration(setup, node.identity(), nodeRegistry, registrar, admissions);
         this.metadataCopy = new MetadataCopy(setup, codec, peerClients, node.identity());
         this.conflicts = new ClusterConflicts(setup, node);
-        this.greetings = new GreetingExchange(setup, peerClients, node.identity(), conflicts);
+        this.links = new LinkSurvey(peerDirectory, failureDetector, groups, node.declinesLeadership());
+        var claims = new NameClaims(peerDirectory, conflicts, this::leadsCoordination);
+        this.greetings = new GreetingExchange(setup, peerClients, node, conflicts, links, claims);
         this.founderGuard = new FounderGuard(setup, peerClients, nodeRegistry, node.identity(), conflicts);
         var registryReader = new RegistryReader(metadataCopy, groups);
         this.executor = new MembershipExecutor(
                 new RatisMembershipOperations(
-                        setup, groups, nodeRegistry, registryReader, failureDetector, leaderHints, leadershipTransfer),
+                        setup,
+                        groups,
+                        nodeRegistry,
+                        registryReader,
+                        failureDetector,
+                        leaderHints,
+                        links,
+                        leadershipTransfer),
                 dataGroups,
                 task -> Thread.ofVirtual().name("membership").start(task));
-        this.views = new NodeStatuses(peerDirectory, nodeRegistry, failureDetector, greetings, voters);
+        this.views = new NodeStatuses(peerDirectory, nodeRegistry, failureDetector, greetings, links, voters);
         this.leaderLoadMonitor = new LeaderLoadMonitor(
                 peerDirectory.self().node(), nodeRegistry, leaderHints, this::isAlive, features, load);
         this.maintenance = new MembershipMaintenance(
@@ -128,6 +138,11 @@ public final class ClusterMembership {
     private @Nullable LocalGroup coordination() {
         var all = groups.get();
         return all.isEmpty() ? null : all.getFirst();
+    }
+
+    private boolean leadsCoordination() {
+        var group = coordination();
+        return group != null && group.leads();
     }
 
     public NodeRegistry nodeRegistry() {
@@ -151,7 +166,8 @@ public final class ClusterMembership {
     }
 
     public LeaderSelection leaderSelection() {
-        return new LeaderSelection(nodeRegistry.view(), dataGroups);
+        return new LeaderSelection(
+                nodeRegistry.view(), dataGroups, links.reachability().current());
     }
 
     /** The peers that may take over the group, best first; empty unless this node leads it. */
@@ -182,6 +198,10 @@ public final class ClusterMembership {
 
     public GreetingExchange greetings() {
         return greetings;
+    }
+
+    public LinkSurvey links() {
+        return links;
     }
 
     public Registrar registrar() {
@@ -228,7 +248,7 @@ public final class ClusterMembership {
 
     /** The data groups that this node leads, as it reports them to others. */
     public List<PeerResponse.Led> led() {
-        return LeaderHints.own(groups.get());
+        return LeaderHints.own(groups.get().stream().skip(1).toList());
     }
 
     /**
@@ -298,6 +318,7 @@ public final class ClusterMembership {
             // Before the pings: a node of another cluster declines them, which closes the connection.
             IsolatedCheck.run("greetings", () -> greetings.tick(all, !areAllAlive));
             IsolatedCheck.run("founder", () -> founderGuard.tick(all.getFirst()));
+            IsolatedCheck.run("links", links::tick);
             IsolatedCheck.run("membership decisions", executor::tick);
             IsolatedCheck.run("leader load", () -> leaderLoadMonitor.tick(all, nowMillis));
             if (features.agreed() >= FeatureBound.TOPOLOGY) {

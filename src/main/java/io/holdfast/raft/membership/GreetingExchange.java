@@ -7,6 +7,7 @@ import io.holdfast.raft.group.LocalGroups.Prepared;
 import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.group.RaftGroupStatuses;
 import io.holdfast.raft.peer.GreetingMessage;
+import io.holdfast.raft.peer.LinkReport;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
@@ -17,10 +18,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,29 +32,48 @@ import org.slf4j.LoggerFactory;
 public final class GreetingExchange {
 
     private static final long TIMEOUT_MILLIS = 2_000;
+
+    /** Shorter, so that the claimant still waits for the verdict. */
+    private static final long PROBE_MILLIS = 1_500;
+
     private static final Logger LOG = LoggerFactory.getLogger(GreetingExchange.class);
+
+    private record Received(GreetingMessage greeting, long millis) {}
 
     private final String clusterName;
     private final PeerDirectory peerDirectory;
     private final PeerClients peerClients;
     private final Supplier<Identity> identity;
+    private final Consumer<String> onRefused;
     private final ClusterConflicts conflicts;
+    private final LinkSurvey links;
+    private final NameClaims claims;
     private final AddressFile addressFile;
     private final List<String> groupNames;
+    private final String process = UUID.randomUUID().toString();
     private final long startMillis = nowMillis();
 
     /** When a leader last reached this node, or else when it began to wait for one, by group. */
     private final Map<String, Long> leaderMillis = new ConcurrentHashMap<>();
 
-    private final Map<String, GreetingMessage> latest = new ConcurrentHashMap<>();
+    /** The latest greeting of each node that has not failed. */
+    private final Map<String, Received> latest = new ConcurrentHashMap<>();
 
     GreetingExchange(
-            NodeSetup setup, PeerClients peerClients, Supplier<Identity> identity, ClusterConflicts conflicts) {
+            NodeSetup setup,
+            PeerClients peerClients,
+            MembershipMaintenance.Node node,
+            ClusterConflicts conflicts,
+            LinkSurvey links,
+            NameClaims claims) {
         this.clusterName = setup.cluster().name();
         this.peerDirectory = setup.members();
         this.peerClients = peerClients;
-        this.identity = identity;
+        this.identity = node.identity();
+        this.onRefused = node.onRefused();
         this.conflicts = conflicts;
+        this.links = links;
+        this.claims = claims;
         this.addressFile = new AddressFile(Objects.requireNonNull(setup.node().dataDir()), peerDirectory);
         this.groupNames = LocalGroups.names(setup.groups().dataGroups());
     }
@@ -65,9 +88,18 @@ public final class GreetingExchange {
                 .forEach(member -> peerDirectory.hint(peerDirectory.addressOf(member)));
     }
 
-    /** Greets all known addresses, and waits for the responses, any of which may make this node refuse to serve. */
-    public void greetAtStart(Collection<RaftPeer> voters) {
-        greet(peerDirectory.allAddresses(), voters).join();
+    /**
+     * Greets all known addresses, and waits for the responses, any of which may make this node refuse to serve.
+     *
+     * @param self the identity under which the node is about to take part
+     */
+    public void greetAtStart(Identity self, Collection<RaftPeer> voters) {
+        // Without a link report, which would count this node as running while its port is still closed.
+        var round = new Round(own(self, false, List.of()), voters, true);
+        // The first connections of a starting process may need the whole timeout.
+        if (!round.greetAll(peerDirectory.allAddresses()).join()) {
+            round.greetAll(peerDirectory.allAddresses()).join();
+        }
     }
 
     /**
@@ -88,10 +120,11 @@ public final class GreetingExchange {
                         || (here != null && groups.getFirst().leader() == null)
                 ? searchAddresses()
                 : peerDirectory.others().stream().map(ClusterNode::address).toList();
-        latest.keySet().removeIf(node -> peerDirectory.node(node) == null);
+        long now = nowMillis();
+        latest.values().removeIf(one -> now - one.millis() > FailureDetector.FAILED_MILLIS);
         if (!identity.get().removed()) {
-            var unused = greet(
-                    addresses, here == null ? List.of() : here.getRaftConf().getCurrentPeers());
+            var voters = here == null ? List.<RaftPeer>of() : here.getRaftConf().getCurrentPeers();
+            var unused = new Round(own(identity.get()), voters, false).greetAll(addresses);
         }
         addressFile.update();
     }
@@ -99,72 +132,157 @@ public final class GreetingExchange {
     /** Includes the addresses that others know, because two nodes may each have missed the other's move. */
     private Collection<String> searchAddresses() {
         var addresses = new LinkedHashSet<>(peerDirectory.allAddresses());
-        latest.values().forEach(greeting -> addresses.addAll(greeting.knownAddresses()));
+        latest.values().forEach(one -> addresses.addAll(one.greeting().knownAddresses()));
         addresses.remove(peerDirectory.self().address());
         return addresses;
     }
 
-    private CompletableFuture<Void> greet(Collection<String> addresses, Collection<RaftPeer> voters) {
-        var request = new PeerRequest.Greet(own());
-        return CompletableFuture.allOf(addresses.stream()
-                .map(address -> peerClients
-                        .ask(address, request, TIMEOUT_MILLIS)
-                        .thenAccept(response -> {
-                            if (response instanceof PeerResponse.Greeted(var theirs)) {
-                                receive(theirs);
-                                // A host name may still resolve to an IP address that another node has taken over.
-                                if (theirs.address().equals(address)) {
-                                    conflicts.decide(theirs, voters);
-                                }
-                            }
-                        })
-                        .exceptionally(failure -> {
+    /** One greeting to several nodes. */
+    private final class Round {
+
+        private final GreetingMessage own;
+        private final Collection<RaftPeer> voters;
+        private final boolean isAtStart;
+
+        private Round(GreetingMessage own, Collection<RaftPeer> voters, boolean isAtStart) {
+            this.own = own;
+            this.voters = voters;
+            this.isAtStart = isAtStart;
+        }
+
+        /** The result tells whether any node has responded. */
+        CompletableFuture<Boolean> greetAll(Collection<String> addresses) {
+            return addresses.stream()
+                    .map(this::greet)
+                    .reduce(
+                            CompletableFuture.completedFuture(false),
+                            (one, other) -> one.thenCombine(other, Boolean::logicalOr));
+        }
+
+        private CompletableFuture<Boolean> greet(String address) {
+            return send(address, own, TIMEOUT_MILLIS)
+                    .thenAccept(response -> onResponse(address, response))
+                    .handle((_, failure) -> {
+                        if (failure != null) {
                             LOG.debug("the greeting of {} has failed: {}", address, failure.toString());
-                            return null;
-                        }))
-                .toArray(CompletableFuture<?>[]::new));
+                        }
+                        return failure == null;
+                    });
+        }
+
+        private void onResponse(String address, PeerResponse response) {
+            if (response instanceof PeerResponse.NameTaken taken) {
+                onNameTaken(taken);
+            } else if (response instanceof PeerResponse.Greeted(var theirs)
+                    && !identity.get().clusterId().isEmpty()) {
+                var unused = receive(theirs);
+                // A host name may still resolve to an IP address that another node has taken over.
+                if (theirs.address().equals(address)) {
+                    conflicts.decide(theirs, voters);
+                }
+            }
+        }
+
+        /**
+         * A running node obeys only the leader. After a partition, other nodes may disagree about which process is the
+         * first, and would stop both.
+         */
+        private void onNameTaken(PeerResponse.NameTaken taken) {
+            if (isAtStart || taken.isFromLeader()) {
+                onRefused.accept(
+                        ("%1$s is already running at %2$s, and a name belongs to one process. To add a node, set an"
+                                        + " unused holdfast.node.id and use an empty data directory. To move or replace %1$s,"
+                                        + " stop the other process first")
+                                .formatted(own.node(), taken.address()));
+            } else {
+                // The other process may be the leader.
+                peerDirectory.hint(taken.address());
+            }
+        }
     }
 
-    /** Answers {@link PeerRequest.Greet}; never blocks. */
+    private CompletableFuture<PeerResponse> send(String address, GreetingMessage own, long timeoutMillis) {
+        return peerClients
+                .ask(address, new PeerRequest.Greet(own), timeoutMillis)
+                .exceptionallyCompose(failure -> PeerClients.isUnknownRequest(failure)
+                        ? peerClients.ask(address, new PeerRequest.Greet(own.inEarlierForm()), timeoutMillis)
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    /** Answers {@link PeerRequest.Greet}. Blocks only if a new process claims a known name. */
     public PeerResponse answer(GreetingMessage theirs) {
         var self = identity.get();
         if (self.clusterId().isEmpty() || self.removed()) {
             return new PeerResponse.Declined("this node belongs to no cluster");
         }
-        receive(theirs);
-        return new PeerResponse.Greeted(own());
-    }
-
-    private void receive(GreetingMessage theirs) {
-        conflicts.observe(theirs);
-        if (theirs.clusterId().equals(identity.get().clusterId())) {
-            peerDirectory.announce(theirs.peer(), theirs.address());
-            latest.put(theirs.node(), theirs);
+        var rejection = theirs.isProbe() ? null : receive(theirs).join();
+        if (theirs.process() == null) {
+            return new PeerResponse.Greeted(own(self).inEarlierForm());
         }
+        return rejection == null ? new PeerResponse.Greeted(own(self)) : rejection;
     }
 
-    private GreetingMessage own() {
+    /** The result is the rejection of the sender's claim to its name; null if there is none. */
+    private CompletableFuture<PeerResponse.@Nullable NameTaken> receive(GreetingMessage theirs) {
         var self = identity.get();
-        long now = nowMillis();
-        var leaderless = groupNames.stream()
-                .filter(group -> now - leaderMillis.getOrDefault(group, startMillis) >= FailureDetector.FAILED_MILLIS)
-                .toList();
-        boolean isAnyLeaderless =
-                latest.values().stream().anyMatch(other -> !other.leaderless().isEmpty());
+        conflicts.observe(theirs);
+        if (!theirs.clusterId().equals(self.clusterId())) {
+            return CompletableFuture.completedFuture(null);
+        }
+        if (theirs.node().equals(self.node())) {
+            return CompletableFuture.completedFuture(claims.judgeOwn(theirs, own(self)));
+        }
+        return claims.judge(theirs, this::probe).whenComplete((rejection, _) -> {
+            if (rejection == null) {
+                latest.put(theirs.node(), new Received(theirs, nowMillis()));
+                links.heard(theirs.links());
+            }
+        });
+    }
+
+    private CompletableFuture<@Nullable GreetingMessage> probe(String address) {
+        var self = identity.get();
+        return send(address, own(self, true, List.of()), PROBE_MILLIS)
+                .<@Nullable GreetingMessage>handle((response, _) -> response instanceof PeerResponse.Greeted(var theirs)
+                                && theirs.clusterId().equals(self.clusterId())
+                        ? theirs
+                        : null);
+    }
+
+    private GreetingMessage own(Identity self) {
+        return own(self, false, links.outgoing());
+    }
+
+    private GreetingMessage own(Identity self, boolean isProbe, List<LinkReport> reports) {
+        boolean isAnyLeaderless = latest.values().stream()
+                .anyMatch(other -> !other.greeting().leaderless().isEmpty());
         return new GreetingMessage(
                 clusterName,
                 self.clusterId(),
                 conflicts.restoredFrom(),
                 self.peer(),
                 peerDirectory.self().address(),
-                leaderless,
-                isAnyLeaderless ? List.copyOf(peerDirectory.announcements().values()) : List.of());
+                ownLeaderless(),
+                isAnyLeaderless ? List.copyOf(peerDirectory.announcements().values()) : List.of(),
+                process,
+                isProbe,
+                reports);
     }
 
-    /** The groups in which no leader reaches the node, according to its last greeting. */
+    private List<String> ownLeaderless() {
+        long now = nowMillis();
+        return groupNames.stream()
+                .filter(group -> now - leaderMillis.getOrDefault(group, startMillis) >= FailureDetector.FAILED_MILLIS)
+                .toList();
+    }
+
+    /** The groups in which no leader reaches the node, according to its last greeting if that is recent. */
     List<String> leaderless(String node) {
-        var greeting = node.equals(peerDirectory.self().node()) ? own() : latest.get(node);
-        return greeting == null ? List.of() : greeting.leaderless();
+        if (node.equals(peerDirectory.self().node())) {
+            return ownLeaderless();
+        }
+        var received = latest.get(node);
+        return received == null ? List.of() : received.greeting().leaderless();
     }
 
     private static long nowMillis() {

@@ -2,7 +2,6 @@ package io.holdfast.raft.membership;
 
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.raft.group.LocalGroup;
-import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerResponse;
@@ -66,10 +65,10 @@ public final class LeaderHints {
         return hint == null ? null : hint.led();
     }
 
-    /** The data groups that this node leads, as reported to other nodes. */
+    /** Those of the groups that this node leads, as reported to other nodes. */
     static List<Led> own(Collection<LocalGroup> groups) {
         return groups.stream()
-                .filter(group -> !LocalGroups.isCoordination(group) && group.leads())
+                .filter(LocalGroup::leads)
                 .map(LeaderHints::led)
                 .filter(Objects::nonNull)
                 .toList();

@@ -199,7 +199,10 @@ public final class MembershipChanges implements Reconfiguration {
 
     private static PeerResponse replace(
             RatisServer ratisServer, LocalGroup group, RaftServer.Division here, List<String> older) {
-        for (var contact : PeerContacts.of(here)) {
+        // A removal is irreversible, so it waits for silence. The leader's own peer is never silent.
+        var contacts = new ArrayList<>(PeerContacts.of(here));
+        contacts.add(new PeerContacts.Contact(here.getId().toString(), 0, -1));
+        for (var contact : contacts) {
             if (older.contains(contact.peer()) && contact.millis() < ALIVE_MILLIS) {
                 return new PeerResponse.Declined(contact.peer() + " was in contact " + contact.millis()
                         + " ms ago; a second node with the same name is refused while the first is alive");

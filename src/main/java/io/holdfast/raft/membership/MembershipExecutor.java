@@ -96,6 +96,12 @@ final class MembershipExecutor {
             balance(group, transfer);
             return;
         }
+        if (action instanceof Transfer transfer && transfer.reason() == TransferReason.BLOCKED_LINK) {
+            // The blocked link may separate this node from the registry. A failed transfer pauses its group, so the
+            // successor is then passed over for a while.
+            attempt(group, transfer, LeadershipTransfer.Outcome.FAILED);
+            return;
+        }
         // This node's copy may be stale: a group may have been reassigned, or a node may have rejoined.
         var registry = operations.readRegistry();
         if (!isDue(group, action, operations.view().with(registry))) {
@@ -122,15 +128,19 @@ final class MembershipExecutor {
     private void balance(GroupState group, Transfer transfer) {
         if (isBalancing.compareAndSet(false, true)) {
             try {
-                long now = operations.view().nowMillis();
-                var peer = Objects.requireNonNull(transfer.peer());
-                boolean hasDeclined =
-                        operations.transfer(group.number, transfer) == LeadershipTransfer.Outcome.DECLINED;
-                group.timers.updateAndGet(timers -> timers.afterBalancing(peer, hasDeclined, now));
+                attempt(group, transfer, LeadershipTransfer.Outcome.DECLINED);
             } finally {
                 isBalancing.set(false);
             }
         }
+    }
+
+    /** @param refusal the outcome after which the successor is passed over */
+    private void attempt(GroupState group, Transfer transfer, LeadershipTransfer.Outcome refusal) {
+        long now = operations.view().nowMillis();
+        var peer = Objects.requireNonNull(transfer.peer());
+        boolean isRefused = operations.transfer(group.number, transfer) == refusal;
+        group.timers.updateAndGet(timers -> timers.afterBalancing(peer, isRefused, now));
     }
 
     private void warnOfRetainedVoters(List<String> nodes) {

@@ -11,6 +11,7 @@ import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.store.Identity;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -32,8 +33,13 @@ public final class MembershipMaintenance {
      *
      * @param onRemoved is run when the cluster has removed the node
      * @param onRefused receives the reason for which the node must exit
+     * @param declinesLeadership whether the node is stopping, or its disk or HTTP port has stalled recently
      */
-    public record Node(Supplier<Identity> identity, Runnable onRemoved, Consumer<String> onRefused) {}
+    public record Node(
+            Supplier<Identity> identity,
+            Runnable onRemoved,
+            Consumer<String> onRefused,
+            BooleanSupplier declinesLeadership) {}
 
     private final Node node;
     private final MetadataCopy metadataCopy;

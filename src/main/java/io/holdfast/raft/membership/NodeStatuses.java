@@ -24,6 +24,7 @@ final class NodeStatuses {
     private final NodeRegistry nodeRegistry;
     private final FailureDetector failureDetector;
     private final GreetingExchange greetings;
+    private final LinkSurvey links;
     private final int voters;
 
     NodeStatuses(
@@ -31,11 +32,13 @@ final class NodeStatuses {
             NodeRegistry nodeRegistry,
             FailureDetector failureDetector,
             GreetingExchange greetings,
+            LinkSurvey links,
             int voters) {
         this.peerDirectory = peerDirectory;
         this.nodeRegistry = nodeRegistry;
         this.failureDetector = failureDetector;
         this.greetings = greetings;
+        this.links = links;
         this.voters = voters;
     }
 
@@ -59,7 +62,8 @@ final class NodeStatuses {
                     isSelf(clusterNode) ? PeerState.ALIVE : failureDetector.state(clusterNode.node()),
                     contact == null ? own : contact.matchIndex(),
                     isSelf(clusterNode) ? 0 : failureDetector.lastContactMillis(clusterNode.node()),
-                    greetings.leaderless(clusterNode.node())));
+                    greetings.leaderless(clusterNode.node()),
+                    links.blockedFrom(clusterNode.node())));
         }
         return found;
     }

@@ -36,6 +36,7 @@ record RatisMembershipOperations(
         RegistryReader registryReader,
         FailureDetector failureDetector,
         LeaderHints leaderHints,
+        LinkSurvey links,
         LeadershipTransfer leadershipTransfer)
         implements MembershipOperations {
 
@@ -52,6 +53,7 @@ record RatisMembershipOperations(
                 nodeRegistry.view(),
                 groups.get().stream().skip(1).map(this::members).toList(),
                 Map.copyOf(states),
+                links.reachability(),
                 System.nanoTime() / 1_000_000);
     }
 

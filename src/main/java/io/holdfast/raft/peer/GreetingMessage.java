@@ -1,6 +1,9 @@
 package io.holdfast.raft.peer;
 
+import io.holdfast.core.FeatureBound;
+import io.holdfast.core.Since;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a node states about itself to the other nodes, about once a second.
@@ -10,6 +13,9 @@ import java.util.List;
  * @param address its configured peer address
  * @param leaderless the groups in which no leader has reached it for several seconds, whether it is a member or not
  * @param knownAddresses the addresses that other nodes have announced to it; empty while all of them have leaders
+ * @param process a random id of its process; null in the form that release 0.1.0-M5 reads, which ends before it
+ * @param isProbe whether it only asks which process answers, and claims nothing
+ * @param links its own report, and those that it relays
  */
 public record GreetingMessage(
         String cluster,
@@ -18,7 +24,16 @@ public record GreetingMessage(
         String peer,
         String address,
         List<String> leaderless,
-        List<String> knownAddresses) {
+        List<String> knownAddresses,
+        @Since(FeatureBound.LINK_REPORTS) @Nullable String process,
+        @Since(FeatureBound.LINK_REPORTS) boolean isProbe,
+        @Since(FeatureBound.LINK_REPORTS) List<LinkReport> links) {
+
+    /** This greeting in the form that release 0.1.0-M5 reads. */
+    public GreetingMessage inEarlierForm() {
+        return new GreetingMessage(
+                cluster, clusterId, restoredFrom, peer, address, leaderless, knownAddresses, null, false, List.of());
+    }
 
     public String node() {
         return PeerDirectory.nodeOf(peer);

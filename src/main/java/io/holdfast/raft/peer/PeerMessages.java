@@ -75,7 +75,8 @@ public final class PeerMessages {
             PeerRequest.AskLogEnd.class,
             PeerResponse.LogEnd.class,
             PeerRequest.Greet.class,
-            PeerResponse.Greeted.class);
+            PeerResponse.Greeted.class,
+            PeerResponse.NameTaken.class);
 
     private final Codec codec;
 

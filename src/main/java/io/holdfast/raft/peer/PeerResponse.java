@@ -235,4 +235,12 @@ public sealed interface PeerResponse {
     record LogEnd(long term, long index) implements PeerResponse {}
 
     record Greeted(GreetingMessage own) implements PeerResponse {}
+
+    /**
+     * The response to a greeting from the second of two processes with one name.
+     *
+     * @param address where the first one answers
+     * @param isFromLeader whether the responding node leads the coordination group
+     */
+    record NameTaken(String address, boolean isFromLeader) implements PeerResponse {}
 }

@@ -102,7 +102,6 @@ public final class PeerService {
     private static boolean isAnsweredAtOnce(@Nullable PeerRequest request) {
         return request instanceof PeerRequest.TermOf
                 || request instanceof PeerRequest.Ping
-                || request instanceof PeerRequest.Greet
                 || request instanceof PeerRequest.AskCapacity;
     }
 

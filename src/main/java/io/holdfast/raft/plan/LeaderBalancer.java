@@ -34,9 +34,10 @@ final class LeaderBalancer {
         if (!areSteady(group, group.members()) || !areSteady(group, group.newcomers())) {
             return null;
         }
-        var wanted = wanted(view, group, hasDeclined);
+        var targets = LeaderReachability.balancingTargets(view, group);
+        var wanted = wanted(view, group, hasDeclined.or(node -> !targets.contains(node)));
         for (var peer : group.members()) {
-            if (peer.node().equals(wanted) && !group.isLeader(peer) && isHealthy(peer)) {
+            if (peer.node().equals(wanted) && targets.contains(wanted) && !group.isLeader(peer) && isHealthy(peer)) {
                 return peer.id();
             }
         }

@@ -10,27 +10,35 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Determines which members may lead a group, and which of them is preferred. */
-public record LeaderSelection(RegistryView registry, int dataGroups) {
+public record LeaderSelection(RegistryView registry, int dataGroups, LinkMatrix links) {
+
+    /** The ids of the {@linkplain #rankedSuccessors successors}, best first. */
+    public List<String> successors(LedGroup group) {
+        return rankedSuccessors(group).stream().map(Peer::id).toList();
+    }
 
     /**
      * The peers that may take over from the leader, best first. They stay in the group, are in contact, and are trusted
-     * to lead. The most entries count first; among those that have caught up, an undisputed replica, and then the
-     * preferred leader.
+     * to lead. Connections with a majority count first, and then the most entries; among those that have caught up, an
+     * undisputed replica, the best connected one, and then the preferred leader.
      */
-    public List<String> successors(LedGroup group) {
+    List<Peer> rankedSuccessors(LedGroup group) {
         var trusted = staying(group).stream()
                 .filter(peer -> !group.isLeader(peer) && peer.trust().permits(Duty.LEAD))
                 .toList();
-        var preferred =
-                preferred(group.number(), trusted.stream().map(Peer::node).toList());
-        var readiness = Comparator.<Peer>comparingLong(peer -> Math.min(peer.matchIndex(), group.commitIndex()))
+        var nodes = trusted.stream().map(Peer::node).toList();
+        var members = group.nodes();
+        var preferred = preferred(group.number(), nodes);
+        var bestConnected = links.bestLeaders(nodes, members);
+        var readiness = Comparator.<Peer, Boolean>comparing(peer -> links.hasMajority(peer.node(), members))
+                .thenComparingLong(peer -> Math.min(peer.matchIndex(), group.commitIndex()))
                 .thenComparing(peer -> peer.trust().permits(Duty.COUNT))
+                .thenComparing(peer -> bestConnected.contains(peer.node()))
                 .thenComparing(peer -> peer.node().equals(preferred))
                 .thenComparingLong(Peer::matchIndex);
         return trusted.stream()
                 .filter(Peer::isInContact)
                 .sorted(readiness.reversed())
-                .map(Peer::id)
                 .toList();
     }
 

@@ -43,6 +43,11 @@ public record LedGroup(int number, String leader, long commitIndex, List<Peer> m
         return isCoordination() ? LocalGroups.COORDINATION : LocalGroups.dataGroup(number);
     }
 
+    /** The nodes of the voting members. */
+    List<String> nodes() {
+        return members.stream().map(Peer::node).toList();
+    }
+
     boolean isCoordination() {
         return number == COORDINATION;
     }

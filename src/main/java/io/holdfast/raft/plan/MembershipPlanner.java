@@ -9,7 +9,9 @@ public final class MembershipPlanner {
 
     /** Returns the action of the first rule that has one. A rule that must wait has none, so it delays no other. */
     public static Optional<MembershipAction> next(MembershipView view, LedGroup group, MembershipTimers timers) {
-        return NodeRemoval.next(view, group)
+        // First, because the other actions may need a node that this leader is not connected with.
+        return LeaderReachability.next(view, group, timers)
+                .or(() -> NodeRemoval.next(view, group))
                 .or(() -> group.isCoordination()
                         ? NodeReplacement.next(view, group, timers).or(() -> ReplicaAssigner.next(view))
                         : ReplicaMigration.next(view, group))

@@ -34,7 +34,7 @@ public record MembershipTimers(
                 failed.put(row.peer(), failedSince.getOrDefault(row.peer(), now));
             }
         }
-        var next = LeaderBalancer.candidate(view, group, node -> now < declinedUntil.getOrDefault(node, now));
+        var next = LeaderBalancer.candidate(view, group, node -> hasDeclined(node, now));
         boolean isNew = next != null && !next.equals(candidate);
         return new MembershipTimers(
                 Map.copyOf(failed),
@@ -43,12 +43,16 @@ public record MembershipTimers(
                 isNew ? Math.max(balanceAtMillis, now + STEADY_MILLIS) : balanceAtMillis);
     }
 
+    boolean hasDeclined(String node, long nowMillis) {
+        return nowMillis < declinedUntil.getOrDefault(node, nowMillis);
+    }
+
     /** Discards the observations, because this node does not lead the group. */
     public MembershipTimers withoutLeadership() {
         return new MembershipTimers(Map.of(), declinedUntil, null, balanceAtMillis);
     }
 
-    /** Records an attempt to transfer the leadership to the preferred peer. */
+    /** Records an attempt to transfer the leadership to a preferred or better connected peer. */
     public MembershipTimers afterBalancing(String peer, boolean hasDeclined, long nowMillis) {
         var declined = new HashMap<>(declinedUntil);
         declined.values().removeIf(until -> until <= nowMillis);

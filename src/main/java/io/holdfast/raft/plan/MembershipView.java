@@ -19,6 +19,7 @@ public record MembershipView(
         RegistryView registry,
         List<KnownMembers> dataGroups,
         Map<String, PeerState> states,
+        Reachability links,
         long nowMillis) {
 
     /**
@@ -45,11 +46,11 @@ public record MembershipView(
     }
 
     public MembershipView with(RegistryView current) {
-        return new MembershipView(settings, current, dataGroups, states, nowMillis);
+        return new MembershipView(settings, current, dataGroups, states, links, nowMillis);
     }
 
     LeaderSelection leaderSelection() {
-        return new LeaderSelection(registry, dataGroups.size());
+        return new LeaderSelection(registry, dataGroups.size(), links.current());
     }
 
     boolean isAlive(String node) {

@@ -10,6 +10,7 @@ public enum TransferReason {
     STUCK_FOLLOWER("a follower makes no progress"),
     STALLED_DISK("the disk is delaying commits"),
     BLOCKED_HTTP("this node accepts no HTTP connections"),
+    BLOCKED_LINK("another node is connected with more nodes"),
     DISTRUST("this replica is out of service");
 
     private final String description;

@@ -1,6 +1,7 @@
 package io.holdfast.raft.storage;
 
 import io.holdfast.cluster.NodeDirectory;
+import io.holdfast.core.NodeFiles;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.store.AtomicFile;
 import io.holdfast.store.DataAccess;
@@ -90,6 +91,15 @@ public final class DataDirectory {
                     e);
         } catch (UnsafeStorageException e) {
             throw new StorageRefusedException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Deletes the identity of a node that has not joined a cluster, so that it can start under another name. */
+    public void discardIdentity() {
+        try {
+            Files.deleteIfExists(root.resolve(NodeFiles.IDENTITY));
+        } catch (IOException e) {
+            LOG.warn("cannot delete the identity in {}: {}", root, e.toString());
         }
     }
 

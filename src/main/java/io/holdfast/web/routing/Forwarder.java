@@ -150,6 +150,10 @@ public final class Forwarder implements AutoCloseable {
         var pause = PAUSE_FIRST;
         long end = 0;
         for (int attempts = 1; ; attempts++) {
+            var obstacle = watch.obstacle();
+            if (obstacle != null) {
+                return new ForwardOutcome.Unanswered(uncertain, obstacle);
+            }
             switch (attempt(bufferedRequest, maxWait, leader)) {
                 case Attempt.Answered(var response) -> {
                     return new ForwardOutcome.Answered(leader, response);

@@ -12,6 +12,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import org.springframework.http.HttpHeaders;
 
 /**
@@ -50,7 +51,7 @@ public final class LeaderRouting {
             case LeaderLocation.Here _ -> true;
             case LeaderLocation.There(var leader) -> routeToLeader(bufferedRequest, response, leader);
             case LeaderLocation.Unknown _ -> {
-                problems.write(bufferedRequest, response, noLeader("the cluster has no leader at the moment"));
+                problems.write(bufferedRequest, response, unknownLeader("the cluster has no leader at the moment"));
                 yield false;
             }
         };
@@ -77,7 +78,7 @@ public final class LeaderRouting {
                 yield false;
             }
             case LeaderLocation.Unknown _ -> {
-                problems.write(bufferedRequest, response, noLeader("the cluster has no leader at the moment"));
+                problems.write(bufferedRequest, response, unknownLeader("the cluster has no leader at the moment"));
                 yield false;
             }
         };
@@ -120,7 +121,7 @@ public final class LeaderRouting {
                         ? streams.relay(bufferedRequest, response, leader)
                         : !(forward(bufferedRequest, response, leader, false) instanceof ForwardOutcome.LocalLeader));
         if (!answered) {
-            problems.write(bufferedRequest, response, noLeader("leadership has just changed"));
+            problems.write(bufferedRequest, response, unknownLeader("leadership has just changed"));
         }
     }
 
@@ -128,7 +129,7 @@ public final class LeaderRouting {
     public void redirect(HttpServletRequest request, HttpServletResponse response) throws IOException {
         var bufferedRequest = new BufferedRequest(request, new byte[0], READ_KEY, null);
         if (redirectToLeader(bufferedRequest, response)) {
-            problems.write(bufferedRequest, response, noLeader("leadership has just changed"));
+            problems.write(bufferedRequest, response, unknownLeader("leadership has just changed"));
         }
     }
 
@@ -194,6 +195,11 @@ public final class LeaderRouting {
                 .with("location", location)
                 .header(HttpHeaders.LOCATION, location)
                 .header(Api.LEADER, leader.node());
+    }
+
+    /** @param otherwise the reason unless a blocked link explains it */
+    private Problem unknownLeader(String otherwise) {
+        return noLeader(Objects.requireNonNullElse(watch.obstacle(), otherwise));
     }
 
     private static Problem notHere(ClusterNode leader) {

@@ -51,15 +51,21 @@ public final class LeaderWatch {
                 : new LeaderLocation.There(leader);
     }
 
+    /** See {@link CoordinationGroup#leaderObstacle}. */
+    @Nullable
+    String obstacle() {
+        return coordinationGroup.leaderObstacle();
+    }
+
     /** See {@link CoordinationGroup#endsForwardedWaits}. */
     boolean endsForwardedWaits() {
         return coordinationGroup.endsForwardedWaits();
     }
 
-    /** Waits until there is a leader; after the timeout returns the current state. */
+    /** Waits until there is a leader; after the timeout, or if its link is blocked, returns the current state. */
     LeaderLocation await(Duration timeout) {
         var now = now();
-        return now instanceof LeaderLocation.Unknown ? await(null, timeout) : now;
+        return now instanceof LeaderLocation.Unknown && obstacle() == null ? await(null, timeout) : now;
     }
 
     /** Waits until a node other than the given one leads; after the timeout returns the current state. */
@@ -74,7 +80,7 @@ public final class LeaderWatch {
      */
     LeaderLocation awaitHeard(Duration timeout) {
         long end = System.nanoTime() + timeout.toNanos();
-        while (!coordinationGroup.hearsLeader() && System.nanoTime() < end) {
+        while (!coordinationGroup.hearsLeader() && obstacle() == null && System.nanoTime() < end) {
             try {
                 Thread.sleep(POLL_MILLIS);
             } catch (InterruptedException _) {

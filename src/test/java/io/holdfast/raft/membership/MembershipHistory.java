@@ -12,6 +12,7 @@ import io.holdfast.raft.membership.MembershipModel.Host;
 import io.holdfast.raft.plan.LeaderSelection;
 import io.holdfast.raft.plan.MembershipView;
 import io.holdfast.raft.plan.MembershipView.KnownMembers;
+import io.holdfast.raft.plan.Reachability;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -270,7 +271,8 @@ final class MembershipHistory {
             return registry.topology().inLeaderRegion(nodes).contains(group.leader.name);
         }
         var assigned = registry.assignedNodes(group.number);
-        var preferred = new LeaderSelection(registry, model.dataGroups.size()).preferred(group.number, nodes);
+        var preferred = new LeaderSelection(registry, model.dataGroups.size(), Reachability.UNRESTRICTED.current())
+                .preferred(group.number, nodes);
         return nodes.size() == registry.copies()
                 && (assigned == null || assigned.equals(nodes))
                 && group.leader.name.equals(preferred);
@@ -305,7 +307,8 @@ final class MembershipHistory {
             var peers = group.peers();
             members.add(new KnownMembers(peers, group.leader == null ? null : peers));
         }
-        return new MembershipView(model.settings, model.registry(), members, states, model.nowMillis);
+        return new MembershipView(
+                model.settings, model.registry(), members, states, Reachability.UNRESTRICTED, model.nowMillis);
     }
 
     /** Runs the executors' tasks in a random order, and delays some of them until a later round. */

@@ -17,6 +17,7 @@ import io.holdfast.raft.plan.MembershipAction.RemovePeer;
 import io.holdfast.raft.plan.MembershipAction.Transfer;
 import io.holdfast.raft.plan.MembershipView;
 import io.holdfast.raft.plan.MembershipView.KnownMembers;
+import io.holdfast.raft.plan.Reachability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -64,7 +65,8 @@ final class SimulatedOperations implements MembershipOperations {
                         new KnownMembers(null, members.get(group.number).reported()));
             }
         }
-        return new MembershipView(settings, known.registry(), members, known.states(), model.nowMillis);
+        return new MembershipView(
+                settings, known.registry(), members, known.states(), Reachability.UNRESTRICTED, model.nowMillis);
     }
 
     @Override
@@ -131,7 +133,9 @@ final class SimulatedOperations implements MembershipOperations {
             return Outcome.NO_SUCCESSOR;
         }
         var group = model.group(number);
-        var eligible = new LeaderSelection(known.registry(), model.dataGroups.size()).successors(led);
+        var eligible = new LeaderSelection(
+                        known.registry(), model.dataGroups.size(), Reachability.UNRESTRICTED.current())
+                .successors(led);
         for (var peer : eligible) {
             var host = group.member(peer);
             model.require(group.mayLead(host), "distrusted or unreachable successor");

@@ -1,0 +1,160 @@
+package io.holdfast.raft.membership;
+
+import io.holdfast.cluster.ClusterNode;
+import io.holdfast.cluster.PeerState;
+import io.holdfast.raft.group.LocalGroup;
+import io.holdfast.raft.peer.LeaderLinks;
+import io.holdfast.raft.peer.LinkReport;
+import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.plan.LinkMatrix;
+import io.holdfast.raft.plan.LinkMatrix.Link;
+import io.holdfast.raft.plan.Reachability;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Collects the {@link LinkReport}s of all running nodes, and keeps this node's {@link Reachability} up to date. */
+public final class LinkSurvey implements LeaderLinks {
+
+    /** Short enough that a stopped node's report expires before the links to it are confirmed as blocked. */
+    private static final long REPORT_MILLIS_MAX = 4_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger("io.holdfast.story");
+
+    /** @param madeMillis when the report was made, on this node's monotonic clock */
+    private record Received(LinkReport report, long madeMillis) {}
+
+    private final PeerDirectory peerDirectory;
+    private final FailureDetector failureDetector;
+    private final Supplier<List<LocalGroup>> groups;
+    private final BooleanSupplier declinesLeadership;
+    private final Map<String, Received> received = new ConcurrentHashMap<>();
+
+    private volatile Reachability reachability = Reachability.UNRESTRICTED;
+    private volatile Map<String, String> obstacles = Map.of();
+    private volatile @Nullable String isolation;
+
+    LinkSurvey(
+            PeerDirectory peerDirectory,
+            FailureDetector failureDetector,
+            Supplier<List<LocalGroup>> groups,
+            BooleanSupplier declinesLeadership) {
+        this.peerDirectory = peerDirectory;
+        this.failureDetector = failureDetector;
+        this.groups = groups;
+        this.declinesLeadership = declinesLeadership;
+    }
+
+    /** Records the reports of a greeting. A relayed report keeps its age, so it cannot circulate for ever. */
+    void heard(List<LinkReport> reports) {
+        long now = nowMillis();
+        for (var report : reports) {
+            if (peerDirectory.node(report.node()) != null && !report.node().equals(self())) {
+                received.merge(
+                        report.node(),
+                        new Received(report, now - report.ageMillis()),
+                        (known, heard) -> known.madeMillis() > heard.madeMillis() ? known : heard);
+            }
+        }
+    }
+
+    /** The reports for a greeting: this node's own, and those of the nodes that some other node does not reach. */
+    List<LinkReport> outgoing() {
+        var reports = reports();
+        var unreached =
+                reports.stream().flatMap(report -> report.unreached().stream()).collect(Collectors.toSet());
+        return reports.stream()
+                .filter(report -> report.node().equals(self()) || unreached.contains(report.node()))
+                .toList();
+    }
+
+    private List<LinkReport> reports() {
+        long now = nowMillis();
+        received.values().removeIf(one -> now - one.madeMillis() > REPORT_MILLIS_MAX);
+        var unreached = peerDirectory.others().stream()
+                .map(ClusterNode::node)
+                .filter(node -> Set.of(PeerState.SUSPECT, PeerState.FAILED).contains(failureDetector.state(node)))
+                .toList();
+        var reports = new ArrayList<LinkReport>();
+        reports.add(
+                new LinkReport(self(), 0, unreached, LeaderHints.own(groups.get()), declinesLeadership.getAsBoolean()));
+        received.values().forEach(one -> reports.add(one.report().withAge(Math.max(0, now - one.madeMillis()))));
+        return reports;
+    }
+
+    /** Evaluates the reports; called about every second by one thread. */
+    void tick() {
+        var reports = reports();
+        var before = reachability.current().blocked();
+        reachability = reachability.next(reports);
+        var matrix = reachability.current();
+        if (!matrix.blocked().equals(before)) {
+            logChange(matrix.blocked());
+        }
+        var leaders =
+                matrix.workingLeaders(reports.stream().collect(Collectors.toMap(LinkReport::node, LinkReport::led)));
+        var lost = new TreeMap<String, String>();
+        for (var group : matrix.lostGroups(self(), leaders)) {
+            lost.put(group, describe(matrix, group, Objects.requireNonNull(leaders.get(group))));
+        }
+        obstacles = lost;
+        isolation = matrix.isIsolated(self(), leaders) ? lost.firstEntry().getValue() : null;
+    }
+
+    private String describe(LinkMatrix matrix, String group, String leader) {
+        var link = matrix.reaches(self(), leader) ? new Link(leader, self()) : new Link(self(), leader);
+        return "%s leads %s, but %s cannot connect to %s; use another node"
+                .formatted(leader, group, link.from(), link.to());
+    }
+
+    private static void logChange(Set<Link> blocked) {
+        if (blocked.isEmpty()) {
+            LOG.info("links=OPEN was=BLOCKED");
+        } else {
+            LOG.warn(
+                    "links=BLOCKED between running nodes: {}; allow these connections to the peer port",
+                    blocked.stream().map(Link::toString).sorted().toList());
+        }
+    }
+
+    Reachability reachability() {
+        return reachability;
+    }
+
+    /** The running nodes that the given one cannot connect to. */
+    List<String> blockedFrom(String node) {
+        return reachability.current().blocked().stream()
+                .filter(link -> link.from().equals(node))
+                .map(Link::to)
+                .sorted()
+                .toList();
+    }
+
+    @Override
+    public @Nullable String obstacle(String group) {
+        return obstacles.get(group);
+    }
+
+    /** Why blocked links make this node unready; null if they do not. */
+    public @Nullable String isolation() {
+        return isolation;
+    }
+
+    private String self() {
+        return peerDirectory.self().node();
+    }
+
+    private static long nowMillis() {
+        return System.nanoTime() / 1_000_000;
+    }
+}
