@@ -126,9 +126,11 @@ check_cluster() {
       REMOVED/*) continue ;;
       */ALIVE) alive="$alive$node " ;;
       *)
-        # check_settings reports a node of another cluster.
-        grep -q "\"$node at [^ ]* belongs to another cluster" <<<"$ANSWER" ||
+        # check_topology reports a blocked link, and check_settings a node of another cluster.
+        if grep -qF " cannot connect to $node at " <<<"$ANSWER"; then alive="$alive$node "
+        elif ! grep -q "\"$node at [^ ]* belongs to another cluster" <<<"$ANSWER"; then
           check_failed "$node is $state: the other nodes have lost contact with it; check its process, log and network"
+        fi
         ;;
     esac
     case " $ASKED $CHECKED " in
@@ -194,7 +196,7 @@ check_upgrade() { # of the cluster in ANSWER
 }
 
 check_topology() { # of the cluster in ANSWER
-  local node standing region zone warning item=0
+  local node standing region zone warning remedy item=0
   while IFS=$PART read -r node standing region zone; do
     case $standing/$region$zone in
       REMOVED/*) ;;
@@ -203,11 +205,14 @@ check_topology() { # of the cluster in ANSWER
   done < <(rows nodes node standing region zone)
   case $(member survives.nodes) in
     '') ;;
-    0) check_warning "the cluster cannot survive the loss of a node: $(member survives.reason); start or add nodes" ;;
+    0)
+      case $ANSWER in *' cannot connect to '*) remedy="repair the links" ;; *) remedy="start or add nodes" ;; esac
+      check_warning "the cluster cannot survive the loss of a node: $(member survives.reason); $remedy"
+      ;;
     *) check_ok "the cluster survives the loss of $(member survives.summary)" ;;
   esac
   while warning=$(member "survives.warnings.$item") && [ -n "$warning" ]; do
-    check_warning "$warning"
+    case $warning in *' cannot connect to '*) check_failed "$warning" ;; *) check_warning "$warning" ;; esac
     item=$((item + 1))
   done
   print_rebalancing | sed 's/^/note  /'

@@ -432,6 +432,17 @@ class CommandLineOperationsTest {
     }
 
     @Test
+    void doctorNamesABlockedLinkInsteadOfLostContact() {
+        node.answers(200, "").answers(200, "{}").answers(200, """
+                {"nodes":[{"node":"n3","state":"FAILED"}],
+                 "survives":{"nodes":0,"reason":"r","warnings":["n1 cannot connect to n3 at c:7080"]}}""");
+
+        assertThat(run("doctor").output())
+                .contains("WRONG n1 cannot connect to n3 at c:7080", "repair the links")
+                .doesNotContain("lost contact");
+    }
+
+    @Test
     void doctorFailsIfTheServerHasAnotherFeatureLevel() {
         node.answers(200, "").answers(200, "{\"featureLevel\":99}");
 
