@@ -25,6 +25,7 @@ public record LedGroup(int number, String leader, long commitIndex, List<Peer> m
      * One replica of the group.
      *
      * @param silentMillis the time since its last response; {@link #UNCONTACTED} if the leader sends it nothing
+     * @param matchIndex the last entry that it has acknowledged to this leader; -1 if there is none
      */
     public record Peer(String id, long silentMillis, long matchIndex, TrustLevel trust) {
 
@@ -34,8 +35,12 @@ public record LedGroup(int number, String leader, long commitIndex, List<Peer> m
             return PeerDirectory.nodeOf(id);
         }
 
+        /**
+         * A new leader reports a short silence even for a dead follower. Requiring an acknowledgement prevents a removal
+         * that leaves the majority to that follower.
+         */
         boolean isInContact() {
-            return silentMillis < ReplicationWatchdog.CONTACT_MILLIS_MAX;
+            return matchIndex >= 0 && silentMillis < ReplicationWatchdog.CONTACT_MILLIS_MAX;
         }
     }
 

@@ -56,6 +56,7 @@ final class MembershipModel {
         final Set<Host> lagging = new HashSet<>();
         final Map<Host, TrustLevel> doubted = new HashMap<>();
         Host leader;
+        long electedMillis;
 
         Group(int number) {
             this.number = number;
@@ -101,6 +102,7 @@ final class MembershipModel {
     }
 
     private static final long COMMIT_INDEX = 1_000;
+    private static final long ELECTION_TIMEOUT_MILLIS = 1_000;
 
     final SplittableRandom random;
     final MembershipView.Settings settings;
@@ -264,6 +266,7 @@ final class MembershipModel {
     void lead(Group group, Host leader) {
         note("leader", leader == null ? "none" : leader.peer, group.number);
         group.leader = leader;
+        group.electedMillis = nowMillis;
         group.lagging.remove(leader);
     }
 
@@ -301,14 +304,17 @@ final class MembershipModel {
                 : AdmissionRules.replicaRefusal(registry, host.peer) == null;
     }
 
-    /** The group as its leader sees it. */
+    /** The group as its leader sees it. Ratis assumes that all followers responded one timeout before the election. */
     LedGroup viewOf(Group group) {
         var peers = new ArrayList<Peer>();
         for (var host : group.members) {
+            boolean hasResponded = host.isUp || host.downSinceMillis > group.electedMillis;
+            long heardMillis = Math.max(host.downSinceMillis, group.electedMillis - ELECTION_TIMEOUT_MILLIS);
+            long matchIndex = group.lagging.contains(host) ? 0 : COMMIT_INDEX;
             peers.add(new Peer(
                     host.peer,
-                    host.isUp ? 0 : nowMillis - host.downSinceMillis,
-                    group.lagging.contains(host) ? 0 : COMMIT_INDEX,
+                    host.isUp ? 0 : nowMillis - heardMillis,
+                    hasResponded ? matchIndex : -1,
                     group.trustOf(host)));
         }
         return new LedGroup(group.number, group.leader.name, COMMIT_INDEX, peers, List.of());

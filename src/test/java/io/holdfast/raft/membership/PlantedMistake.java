@@ -4,6 +4,7 @@ package io.holdfast.raft.membership;
 enum PlantedMistake {
     NONE(""),
     SILENCE_IS_IGNORED("removal without a majority"),
+    NEW_LEADER_ASSUMES_CONTACT("removal without a majority"),
     NO_RECHECK_AFTER_WAITING("removal without a majority"),
     REGISTRY_READ_IS_STALE("removal of a member that should stay"),
     LAG_IS_IGNORED("migration before the assigned replicas are intact"),

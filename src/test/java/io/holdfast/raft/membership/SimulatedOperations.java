@@ -81,10 +81,18 @@ final class SimulatedOperations implements MembershipOperations {
             peers.add(new Peer(
                     peer.id(),
                     mistake == PlantedMistake.SILENCE_IS_IGNORED ? 0 : peer.silentMillis(),
-                    mistake == PlantedMistake.LAG_IS_IGNORED ? actual.commitIndex() : peer.matchIndex(),
+                    matchIndex(peer, actual),
                     mistake == PlantedMistake.TRUST_IS_IGNORED ? TrustLevel.TRUSTED : peer.trust()));
         }
         return new LedGroup(number, self.name, actual.commitIndex(), peers, List.of());
+    }
+
+    private long matchIndex(Peer peer, LedGroup group) {
+        return switch (mistake) {
+            case LAG_IS_IGNORED -> peer.matchIndex() < 0 ? -1 : group.commitIndex();
+            case SILENCE_IS_IGNORED, NEW_LEADER_ASSUMES_CONTACT -> Math.max(0, peer.matchIndex());
+            default -> peer.matchIndex();
+        };
     }
 
     @Override
