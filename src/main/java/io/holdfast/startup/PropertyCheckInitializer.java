@@ -2,6 +2,7 @@ package io.holdfast.startup;
 
 import io.holdfast.cluster.NodeDirectory;
 import io.holdfast.cluster.SettingErrors;
+import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.ExitCodeGenerator;
@@ -11,6 +12,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 /**
  * Acts on the {@link PropertyCheck} before anything starts. A node without data refuses to start, because it might form a
  * second cluster. A node with data starts and reports the errors, so that an old mistake does not stop an upgrade.
+ * Also installs the {@link FilePathEditor}.
  */
 final class PropertyCheckInitializer implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
@@ -32,6 +34,7 @@ final class PropertyCheckInitializer implements ApplicationContextInitializer<Co
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
+        context.getBeanFactory().registerCustomEditor(Path.class, FilePathEditor.class);
         var environment = context.getEnvironment();
         var findings = new PropertyCheck(KnownProperties.load()).check(environment);
         findings.warnings().forEach(warning -> LOG.warn("{}", warning));
