@@ -294,6 +294,27 @@ class ClusterRestoreTest {
         }
     }
 
+    /** Every node of a cluster that has grown from one node is configured to join. */
+    @Test
+    void aJoiningNodeReportsThatItDoesNotRestoreTheArchiveAndStillJoins() throws IOException {
+        Path archive;
+        try (var old = cluster("old", 1).startAll()) {
+            fill(old);
+            archive = save(old, "n1");
+        }
+        try (var restored = cluster("new", 1).restoring(archive)) {
+            restored.join("n2");
+            Eventually.until(() -> !restored.raftNode("n2").waitsFor().isEmpty());
+            assertThat(restored.raftNode("n2").waitsFor())
+                    .startsWith("no member of cluster test responds")
+                    .contains("holdfast.restore has no effect with holdfast.cluster.join");
+
+            restored.start("n1");
+            restored.running().forEach(restored::awaitReady);
+            assertFilled(restored);
+        }
+    }
+
     /** Simulates an operator who omits the restore property on one node, or gives that node a different archive. */
     @Test
     void foundersWithDifferentArchivesWaitUntilTheArchivesMatch() throws IOException {

@@ -44,6 +44,7 @@ public final class ClusterRestore {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterRestore.class);
 
     private final @Nullable Path file;
+    private final @Nullable String warning;
     private final DataDirectory data;
     private final NodeRuntime runtime;
     private final int dataGroups;
@@ -54,6 +55,7 @@ public final class ClusterRestore {
     public ClusterRestore(NodeSetup setup, DataDirectory data) {
         this.members = setup.members();
         this.file = members.joins() ? null : setup.groups().restore();
+        this.warning = setup.restoreWarning();
         this.dataGroups = setup.groups().dataGroups();
         this.primitives = setup.primitives();
         this.data = data;
@@ -69,6 +71,9 @@ public final class ClusterRestore {
         if (known != null && !known.clusterId().isEmpty()) {
             requireRestored(known);
             return data.identity(node, null);
+        }
+        if (warning != null) {
+            LOG.warn("{}", warning);
         }
         var mark = file == null
                 ? null

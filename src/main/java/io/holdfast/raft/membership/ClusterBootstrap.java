@@ -34,6 +34,7 @@ public final class ClusterBootstrap {
     private final String clusterName;
     private final int dataGroups;
     private final Duration search;
+    private final String advice;
     private final PeerClients peerClients;
     private final SecureRandom random = new SecureRandom();
     private volatile String waitsFor = "";
@@ -44,6 +45,8 @@ public final class ClusterBootstrap {
         this.clusterName = cluster.name();
         this.dataGroups = setup.groups().dataGroups();
         this.search = cluster.members().size() == 1 || !cluster.discover().isEmpty() ? SEARCH : Duration.ZERO;
+        var warning = setup.restoreWarning();
+        this.advice = warning == null ? "" : "; " + warning;
         this.peerClients = peerClients;
     }
 
@@ -60,9 +63,9 @@ public final class ClusterBootstrap {
             if (!(verdict instanceof Verdict.Wait(var reason))) {
                 return verdict;
             }
-            if (!reason.equals(waitsFor)) {
-                waitsFor = reason;
-                LOG.info("waiting to join: {}", reason);
+            if (!waitsFor.equals(reason + advice)) {
+                waitsFor = reason + advice;
+                LOG.info("waiting to join: {}", waitsFor);
             }
             CoordinationGroupJoin.pause();
         }
