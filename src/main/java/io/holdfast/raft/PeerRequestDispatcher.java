@@ -22,6 +22,7 @@ import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.group.RaftGroupStatuses;
 import io.holdfast.raft.group.ReplicaExecution;
 import io.holdfast.raft.membership.AcknowledgedPositions;
+import io.holdfast.raft.membership.AdmissionRequests;
 import io.holdfast.raft.membership.FounderGuard;
 import io.holdfast.raft.membership.GreetingExchange;
 import io.holdfast.raft.membership.MetadataSource;
@@ -195,7 +196,7 @@ final class PeerRequestDispatcher {
     private PeerResponse inGroup(String name, Function<LocalGroup, PeerResponse> answer) {
         var group = groups.apply(name);
         if (group == null || !group.isOpen()) {
-            return new PeerResponse.Declined("this node has not joined the cluster yet");
+            return new PeerResponse.Declined(AdmissionRequests.NO_REPLICA + name);
         }
         try {
             return answer.apply(group);
@@ -240,7 +241,7 @@ final class PeerRequestDispatcher {
     private PeerResponse asLeader(String name, Function<LocalGroup, PeerResponse> answer) {
         var group = groups.apply(name);
         if (group == null || !group.isOpen()) {
-            return new Failed(Condition.NO_LEADER, "this node has not joined the cluster yet", "");
+            return new Failed(Condition.NO_LEADER, AdmissionRequests.NO_REPLICA + name, "");
         }
         if (!group.leads()) {
             return failed(group.whyNotLeader());

@@ -11,10 +11,19 @@ import io.holdfast.store.Identity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 
 /** Sends this node's requests to join a group or to be registered. */
 public final class AdmissionRequests {
+
+    /** The reason with which a follower declines. */
+    static final String NOT_LEADER = "this node is not the leader";
+
+    /** Precedes the name of the group in the reason with which a node outside that group declines. */
+    public static final String NO_REPLICA = "this node has no replica of ";
 
     private final PeerDirectory peerDirectory;
     private final PeerClients peerClients;
@@ -41,22 +50,29 @@ public final class AdmissionRequests {
         return askLeader(request, MembershipChanges.TIMEOUT);
     }
 
-    /** Returns the first response that does not decline the request, or else all reasons. */
+    /**
+     * Returns the first response that does not decline the request, or else the leader's reason. The nodes that do not
+     * respond are reported only if no leader does.
+     */
     PeerResponse askLeader(PeerRequest request, Duration timeout) {
         var reasons = new ArrayList<String>();
+        var failures = new ArrayList<>(List.of("no node responds as the leader"));
         for (var address : addresses()) {
-            var answer = peerClients
-                    .ask(address, request, timeout.toMillis())
-                    .handle((value, failure) ->
-                            value != null ? value : new PeerResponse.Declined(String.valueOf(failure.getMessage())))
-                    .join();
-            if (answer instanceof PeerResponse.Declined declined) {
-                reasons.add(address + ": " + declined.reason());
-            } else {
-                return answer;
+            try {
+                var answer =
+                        peerClients.ask(address, request, timeout.toMillis()).join();
+                if (!(answer instanceof PeerResponse.Declined(var reason))) {
+                    return answer;
+                }
+                if (!reason.equals(NOT_LEADER) && !reason.startsWith(NO_REPLICA)) {
+                    reasons.add(address + ": " + reason);
+                }
+            } catch (CompletionException | CancellationException e) {
+                failures.add(address + ": "
+                        + Objects.requireNonNullElse(e.getCause(), e).getMessage());
             }
         }
-        return new PeerResponse.Declined(String.join("; ", List.copyOf(reasons)));
+        return new PeerResponse.Declined(String.join("; ", reasons.isEmpty() ? failures : reasons));
     }
 
     /** Omits edge nodes and failed data nodes, each of which could delay the request by the whole timeout. */

@@ -92,7 +92,7 @@ public final class MembershipChanges implements Reconfiguration {
         var newcomer = asked.newcomer();
         var here = group.division();
         if (here == null || !group.leads()) {
-            return new PeerResponse.Declined("this node is not the leader");
+            return new PeerResponse.Declined(AdmissionRequests.NOT_LEADER);
         }
         if (!PeerDirectory.nodeOf(newcomer.peer()).equals(newcomer.node())) {
             return new PeerResponse.Declined(newcomer.peer() + " is not a peer of " + newcomer.node());

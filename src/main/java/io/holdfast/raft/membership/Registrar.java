@@ -33,7 +33,7 @@ public final class Registrar {
     /** Answers {@link PeerRequest.Register}. */
     public PeerResponse register(LocalGroup coordination, PeerRequest.Register asked) {
         if (!coordination.leads()) {
-            return new PeerResponse.Declined("this node is not the leader");
+            return new PeerResponse.Declined(AdmissionRequests.NOT_LEADER);
         }
         if (features.agreed() < FeatureBound.TOPOLOGY) {
             return new PeerResponse.Declined("labels and roles take effect when all nodes have been upgraded");
