@@ -47,7 +47,7 @@ final class DocumentedCommands {
         reasons.put("curl -s -X DELETE http://127.0.0.1:8081/api/v1/cluster/nodes/64e5a6cf1460", FOREIGN_NODE);
         reasons.put("kubectl ", KUBERNETES);
         reasons.put("for pod in holdfast-0 ", KUBERNETES);
-        reasons.put("curl -sL -X DELETE http://127.0.0.1:8081/api/v1/cluster/nodes/n4", "repeats the line above it");
+        reasons.put("holdfast node remove n4 ", "repeats the line above it");
         reasons.put("HOLDFAST_SECURITY_AUTHENTICATION=required ./holdfast up", KEYS);
         reasons.put("HOLDFAST_KEY=hf_... ./holdfast lock ", KEYS);
         reasons.put("./holdfast audit verify ", KEYS);
