@@ -2,6 +2,7 @@ package io.holdfast.raft.membership;
 
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.PeerState;
+import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
@@ -75,7 +76,7 @@ public final class AdmissionRequests {
         return new PeerResponse.Declined(String.join("; ", reasons.isEmpty() ? failures : reasons));
     }
 
-    /** Omits edge nodes and failed data nodes, each of which could delay the request by the whole timeout. */
+    /** Omits edge nodes and failed nodes, each of which could delay the request by the whole timeout. */
     private List<String> addresses() {
         var byAddress = peerDirectory.others().stream().collect(Collectors.groupingBy(ClusterNode::address));
         return peerDirectory.contactAddresses().stream()
@@ -85,10 +86,7 @@ public final class AdmissionRequests {
     }
 
     private boolean mayLead(ClusterNode other) {
-        return switch (nodeRegistry.roleOf(other.node())) {
-            case AUTO -> true;
-            case DATA -> failureDetector.state(other.node()) != PeerState.FAILED;
-            case EDGE -> false;
-        };
+        return nodeRegistry.roleOf(other.node()) != NodeRole.EDGE
+                && failureDetector.state(other.node()) != PeerState.FAILED;
     }
 }
