@@ -97,7 +97,7 @@ class OverloadTrial {
      * 504, because their outcome is unknown and their retries are shed.
      */
     private static void awaitBalancedLeaders() {
-        var preferred = Placement.of(DATA_GROUPS, cluster.names(), NODES).leaders();
+        var preferred = Placement.onAll(DATA_GROUPS, cluster.names()).leaders();
         Await.until(
                 Duration.ofMinutes(2), "the leaders " + preferred, OverloadTrial::dataGroupLeaders, preferred::equals);
     }

@@ -2,31 +2,23 @@ package io.holdfast.placement;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * The assignment of groups to nodes, with a preferred leader for each group. It is computed from the names of the nodes
- * alone, so every node gets the same result; their order does not matter, and nothing has to be stored.
+ * The assignment of groups to nodes, with a preferred leader for each group. Replicas are spread evenly with few moves
+ * ({@link BalancedReplicas}).
  *
- * <p>Each pair of a group and a node has a score, and a group is placed on the nodes where it scores highest:
- * rendezvous hashing (D. Thaler, C. Ravishankar, "Using name-based mappings to increase hit rates", IEEE/ACM
- * Transactions on Networking 6(1), 1998). A new node takes the groups that score highest on it; when a node leaves,
- * only its own groups move. No node takes more than a quarter over its share: bounded loads (V. Mirrokni, M. Thorup, M.
- * Zadimoghaddam, "Consistent hashing with bounded loads", SODA 2018). There, a full node passes on what arrives last;
- * here, pairs are assigned from the highest score down, so that the result does not depend on an order of arrival, and
- * a full node loses the groups that score lowest on it.
+ * <p>Leaders are computed from the names of the nodes alone, so every node gets the same result. Each pair of a group and
+ * a node has a score, and a group prefers the node where it scores highest: rendezvous hashing (D. Thaler, C.
+ * Ravishankar, "Using name-based mappings to increase hit rates", IEEE/ACM Transactions on Networking 6(1), 1998).
  *
  * @param nodes the nodes of each group
  * @param leaders the preferred leader of each group; the number of groups that a node leads differs by at most one
  */
 public record Placement(List<List<String>> nodes, List<String> leaders) {
-
-    /** How far a node may be above its share, in percent. */
-    static final int OVER_SHARE_PERCENT = 25;
 
     /** A group, a node that it could be placed on, and the score of this pair. */
     record Pair(int group, String node, long score) {}
@@ -41,19 +33,9 @@ public record Placement(List<List<String>> nodes, List<String> leaders) {
         leaders = List.copyOf(leaders);
     }
 
-    /**
-     * Places groups on nodes.
-     *
-     * @param copies the number of replicas of each group; if there are no more nodes than that, each node has one
-     */
-    public static Placement of(int groups, Collection<String> nodes, int copies) {
-        var names = new TreeSet<>(nodes);
-        if (names.isEmpty() || copies < 1) {
-            throw new IllegalArgumentException("a group requires at least one node");
-        }
-        var pairs = pairs(groups, names);
-        var placed = seat(pairs, groups, names, Math.min(copies, names.size()));
-        return new Placement(placed, new BalancedLeaders(pairs, placed, names).seat());
+    /** Places every group on all of these nodes. */
+    public static Placement onAll(int groups, Collection<String> nodes) {
+        return among(Collections.nCopies(groups, new TreeSet<>(nodes)));
     }
 
     /**
@@ -104,30 +86,5 @@ public record Placement(List<List<String>> nodes, List<String> leaders) {
     static long score(int group, String node) {
         long seed = (long) Murmur3.hash(node, 1) << 32 | Integer.toUnsignedLong(Murmur3.hash(node, 2));
         return Murmur3.mix(seed ^ Murmur3.mix(group + 1));
-    }
-
-    private static List<List<String>> seat(List<Pair> pairs, int groups, Collection<String> names, int copies) {
-        int most = Math.ceilDiv(groups * copies * (100 + OVER_SHARE_PERCENT), 100 * names.size());
-        var placed = new ArrayList<List<String>>(groups);
-        for (int group = 0; group < groups; group++) {
-            placed.add(new ArrayList<>(copies));
-        }
-        Map<String, Integer> loads = new LinkedHashMap<>();
-        seatWithin(pairs, placed, loads, copies, most);
-        // If every node below the load limit already has the group, ignore the limit.
-        seatWithin(pairs, placed, loads, copies, Integer.MAX_VALUE);
-        return placed;
-    }
-
-    private static void seatWithin(
-            List<Pair> pairs, List<List<String>> placed, Map<String, Integer> loads, int copies, int most) {
-        for (var pair : pairs) {
-            var seats = placed.get(pair.group());
-            int load = loads.getOrDefault(pair.node(), 0);
-            if (seats.size() < copies && load < most && !seats.contains(pair.node())) {
-                seats.add(pair.node());
-                loads.put(pair.node(), load + 1);
-            }
-        }
     }
 }

@@ -51,7 +51,7 @@ final class Placements {
     private record OnAllNodes(int groups, List<String> nodes) implements Supplier<Placement> {
         @Override
         public Placement get() {
-            return Placement.of(groups, nodes, nodes.size());
+            return Placement.onAll(groups, nodes);
         }
     }
 

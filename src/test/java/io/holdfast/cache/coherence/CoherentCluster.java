@@ -77,7 +77,7 @@ final class CoherentCluster implements AutoCloseable {
 
     /** Switches to a new cache. Its home is the preferred leader, from which the leader balancer does not move it. */
     void beginTest() {
-        ports.handOver(Placement.of(1, NODES, NODES.size()).leaders().getFirst());
+        ports.handOver(Placement.onAll(1, NODES).leaders().getFirst());
         if (caches == 0) {
             firstTerm = term();
         }
