@@ -14,8 +14,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,12 +32,14 @@ import org.springframework.util.unit.DataSize;
 
 /**
  * One seeded sequence of faults, which may overlap. It checks the reported fault tolerance whenever the cluster has
- * settled, and ends with a crash of all nodes, after which only a random majority starts.
+ * settled. It ends with a crash of all nodes, after which only a random majority starts, or in liveness mode with
+ * {@link PermanentFaults}.
  */
 final class AvailabilityHistory implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AvailabilityHistory.class);
     private static final int STEPS_MAX = 4;
+    private static final int LIVENESS_STEPS_MAX = 2;
     private static final Duration RECOVERY_MAX = Duration.ofSeconds(15);
 
     /** Takes snapshots often, so that few writes purge a log. */
@@ -67,10 +71,16 @@ final class AvailabilityHistory implements AutoCloseable {
         REUSE_ADDRESS,
         BLOCK_HTTP,
         REPLACE_DISK,
-        SETTLE
+        SETTLE,
+        NAMESAKE,
+        COPIED_DISK
     }
 
-    private static final List<Integer> GROUPS = List.of(LocalCluster.COORDINATION, 0);
+    /** The steps of both modes. The seeds of the ordinary mode were chosen to cover them. */
+    private static final List<Step> COMMON_STEPS = List.copyOf(EnumSet.range(Step.CRASH, Step.SETTLE));
+
+    static final List<Integer> GROUPS = List.of(LocalCluster.COORDINATION, 0);
+    static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final Path directory;
     private final SplittableRandom random;
@@ -106,15 +116,60 @@ final class AvailabilityHistory implements AutoCloseable {
 
     void run() throws IOException {
         found();
-        for (int left = 1 + random.nextInt(STEPS_MAX); left > 0; left--) {
-            var step = pick(List.of(Step.values()));
+        applySteps(1 + random.nextInt(STEPS_MAX), COMMON_STEPS);
+        assertAnyMajorityServes();
+    }
+
+    /** Runs in liveness mode: the faults end only inside a random majority. */
+    void runWithPermanentFaults() throws IOException {
+        var faults = new PermanentFaults(cluster, nodes.size(), writes, random.split(), this::note);
+        found();
+        cluster.awaitRegistered();
+        applySteps(random.nextInt(LIVENESS_STEPS_MAX + 1), List.of(Step.values()));
+        var outside = chooseMinority();
+        var majority = nodes.stream().filter(node -> !outside.contains(node)).toList();
+        majority.forEach(this::stopStranger);
+        majority.stream().filter(node -> !cluster.running().contains(node)).forEach(cluster::restart);
+        var groups =
+                GROUPS.stream().filter(group -> hasMajority(group, majority)).toList();
+        faults.begin(majority, outside, groups);
+        if (groups.equals(GROUPS)) {
+            // A node with an empty disk needs its address.
+            outside.forEach(this::stopStranger);
+            faults.changeMembership();
+        }
+    }
+
+    /** A node that is still rejoining is outside the majority. Otherwise, impaired nodes and leaders are preferred. */
+    private List<String> chooseMinority() {
+        var candidates = new LinkedHashSet<String>();
+        int kind = random.nextInt(4);
+        if (!rejoining.isEmpty()) {
+            candidates.add(rejoining);
+        }
+        if (kind > 0) {
+            nodes.stream().filter(node -> !cluster.running().contains(node)).forEach(candidates::add);
+        }
+        if (kind > 1) {
+            candidates.add(cluster.awaitLeader(GROUPS.get(kind - 2)));
+        }
+        candidates.addAll(choose(nodes, nodes.size()));
+        return candidates.stream().limit(1 + random.nextInt(nodes.size() / 2)).toList();
+    }
+
+    private void applySteps(int count, List<Step> steps) throws IOException {
+        for (int left = count; left > 0; left--) {
+            var step = pick(steps);
             var node = pick(nodes);
-            events.add(step + " " + node);
-            LOG.info("history={}", this);
+            note(step + " " + node);
             apply(step, node);
             assertServes();
         }
-        assertAnyMajorityServes();
+    }
+
+    private void note(String event) {
+        events.add(event);
+        LOG.info("history={}", this);
     }
 
     private void found() {
@@ -153,7 +208,28 @@ final class AvailabilityHistory implements AutoCloseable {
             case BLOCK_HTTP -> blockLeader();
             case REPLACE_DISK -> replaceDisk(node);
             case SETTLE -> assertToleranceIsTrue(node);
+            case NAMESAKE -> startNamesake(node);
+            case COPIED_DISK -> {
+                takeDown(node);
+                stopStranger(node);
+                new SecondClaimants(cluster).startWithCopy(node, otherMachine(), random.nextBoolean());
+            }
         }
+    }
+
+    /** Takes the name of the given node, or of the leader. */
+    private void startNamesake(String node) throws IOException {
+        boolean isOfLeader = random.nextBoolean();
+        if (!rejoining.isEmpty() || !cluster.running().contains(node)) {
+            settle();
+        }
+        var name = isOfLeader ? cluster.awaitLeader() : node;
+        note(isOfLeader ? "of the leader " + name : "of that node");
+        new SecondClaimants(cluster).startNamesake(name, otherMachine());
+    }
+
+    private Path otherMachine() {
+        return directory.resolve("machine-" + events.size());
     }
 
     /** Crashes the node, after ending the other faults if a group would otherwise lose its majority. */
@@ -241,6 +317,7 @@ final class AvailabilityHistory implements AutoCloseable {
         nodes.stream().filter(node -> !cluster.running().contains(node)).forEach(cluster::restart);
         nodes.forEach(cluster::awaitReady);
         Eventually.until(
+                POLL_INTERVAL,
                 () -> {
                     members = cluster.node("n1").view().members();
                     return nodes.stream().allMatch(this::isSettled);

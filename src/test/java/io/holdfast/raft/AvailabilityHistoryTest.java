@@ -28,9 +28,32 @@ class AvailabilityHistoryTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void anyIntactMajorityServesAndTheReportedToleranceIsTrue(long seed, @TempDir Path directory) throws IOException {
-        var history = new AvailabilityHistory(directory, seed);
+        check(new AvailabilityHistory(directory, seed), AvailabilityHistory::run);
+    }
+
+    /** The included seeds cover dead nodes, both filters, a namesake, a copied disk, a removal and each remedy. */
+    static Stream<Named<Long>> livenessSeeds() {
+        int count = Integer.getInteger("holdfast.histories", Boolean.getBoolean("holdfast.thorough") ? 12 : 4);
+        var seeds = Seeds.count(count);
+        var first = Long.getLong("holdfast.first-history");
+        return (first == null ? seeds.including(7, 10, 12, 19) : seeds.from(first))
+                .arguments()
+                .limit(count);
+    }
+
+    @ParameterizedTest
+    @MethodSource("livenessSeeds")
+    void aConnectedMajorityMakesProgressDespitePermanentFaults(long seed, @TempDir Path directory) throws IOException {
+        check(new AvailabilityHistory(directory, seed), AvailabilityHistory::runWithPermanentFaults);
+    }
+
+    private interface Mode {
+        void run(AvailabilityHistory history) throws IOException;
+    }
+
+    private static void check(AvailabilityHistory history, Mode mode) throws IOException {
         try (history) {
-            history.run();
+            mode.run(history);
         } catch (RuntimeException | AssertionError e) {
             throw new AssertionError(history + ": " + e, e);
         }

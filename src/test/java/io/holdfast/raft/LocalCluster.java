@@ -29,6 +29,7 @@ import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerTls;
 import io.holdfast.raft.storage.SnapshotTrigger;
+import io.holdfast.raft.transport.PeerAddress;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
 import io.holdfast.testing.counter.CounterPrimitive;
@@ -92,6 +93,8 @@ final class LocalCluster implements AutoCloseable {
     private String name = "test";
     private Path archive;
     private List<String> discover = List.of();
+    private List<String> contacts = List.of();
+    private final PeerLinks links = new PeerLinks();
     private final Map<String, RaftNode> nodes = Collections.synchronizedMap(new LinkedHashMap<>());
     private final Map<String, NodeLifecycle> lives = new LinkedHashMap<>();
     private final Map<String, Integer> exits = new ConcurrentHashMap<>();
@@ -273,8 +276,19 @@ final class LocalCluster implements AutoCloseable {
 
     /** Starts or restarts a node that joins the cluster through the members' contact addresses. */
     RatisCoordinationGroup join(String node) {
-        var entry = joined.computeIfAbsent(node, LocalCluster::entry);
-        var contactAddresses = members.stream().map(LocalCluster::addressIn).toList();
+        return joinAs(node, joined.computeIfAbsent(node, LocalCluster::entry));
+    }
+
+    /** Starts a node of this cluster as if it were new, with {@code join} set to the addresses of all nodes. */
+    void joinAgain(String node) {
+        contacts = entries().map(LocalCluster::addressIn).toList();
+        joinAs(node, entryOf(node));
+    }
+
+    private RatisCoordinationGroup joinAs(String node, String entry) {
+        var contactAddresses = Stream.concat(members.stream().map(LocalCluster::addressIn), contacts.stream())
+                .distinct()
+                .toList();
         return start(
                 node,
                 dataGroups,
@@ -284,6 +298,35 @@ final class LocalCluster implements AutoCloseable {
     /** Makes the founders ask this node, which has joined, from their next start. */
     void discover(String node) {
         discover = List.of(address(node));
+    }
+
+    /** Adds these nodes to the configuration of all nodes that start after this call. */
+    void joinThrough(List<String> known) {
+        contacts = known.stream().map(this::address).toList();
+        discover = contacts;
+    }
+
+    /** Returns other machines with the same configuration, on which no node is running. */
+    LocalCluster twin(Path otherRoot) throws IOException {
+        var twin = new LocalCluster(otherRoot, 0, dataGroups, timeout, primitives)
+                .members(this)
+                .named(name)
+                .tuned(tuning)
+                .voters(voters, replaceAfter)
+                .replicas(replicas);
+        twin.joined.putAll(joined);
+        twin.discover = discover;
+        return twin;
+    }
+
+    /** Blocks the connections that one node opens to another. */
+    void block(String from, String to, PeerLinks.Filter filter) {
+        links.block(from, PeerAddress.parse(address(to)).port(), filter);
+    }
+
+    /** Permits all connections from and to the node. */
+    void heal(String node) {
+        links.heal(node, PeerAddress.parse(address(node)).port());
     }
 
     /** Starts a founder, or a node that has joined, with its own configuration. */
@@ -301,11 +344,18 @@ final class LocalCluster implements AutoCloseable {
     }
 
     String address(String node) {
-        return Stream.concat(members.stream(), joined.values().stream())
+        return addressIn(entryOf(node));
+    }
+
+    private String entryOf(String node) {
+        return entries()
                 .filter(entry -> entry.startsWith(node + "/"))
-                .map(LocalCluster::addressIn)
                 .findFirst()
                 .orElseThrow();
+    }
+
+    private Stream<String> entries() {
+        return Stream.concat(members.stream(), joined.values().stream());
     }
 
     private static String addressIn(String entry) {
@@ -385,6 +435,8 @@ final class LocalCluster implements AutoCloseable {
                 location.zone(),
                 location.region(),
                 location.role());
+        var process = NodeRuntime.PROCESS;
+        var runtime = new NodeRuntime(process.clock(), process.heapBytes(), links.socketsOf(node), process.exit());
         var dependencies = new NodeSetup(
                 properties,
                 cluster,
@@ -392,10 +444,10 @@ final class LocalCluster implements AutoCloseable {
                 new GroupProperties(configuredGroups, replicas, timeout, timeout, archive),
                 verify,
                 PeerDirectory.of(properties, cluster, 8080),
-                tls.apply(node),
+                tls.apply(node).over(runtime.sockets()),
                 primitives,
                 List.of(),
-                NodeRuntime.PROCESS);
+                runtime);
         var raftNode = new RaftNode(dependencies, tolerance);
         beforeStart.accept(node, raftNode);
         var life = new NodeLifecycle(raftNode, code -> exits.put(node, code));

@@ -18,13 +18,18 @@ public final class Eventually {
 
     /** Polls the condition, and fails with the given description if it is still false after the timeout. */
     public static void until(BooleanSupplier condition, Supplier<String> failure) {
+        until(POLL_INTERVAL, condition, failure);
+    }
+
+    /** Polls at the given interval, for a condition that is expensive and takes seconds to become true. */
+    public static void until(Duration interval, BooleanSupplier condition, Supplier<String> failure) {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new AssertionError("timed out after " + TIMEOUT.toSeconds() + " s: " + failure.get());
             }
             try {
-                Thread.sleep(POLL_INTERVAL);
+                Thread.sleep(interval);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new IllegalStateException("interrupted: " + failure.get(), e);
