@@ -10,6 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DynamicTest;
+import org.opentest4j.TestAbortedException;
 
 /** Runs checks that mostly wait at the same time, and reports each as a test. */
 final class ConcurrentChecks {
@@ -39,6 +40,9 @@ final class ConcurrentChecks {
             try {
                 result.get();
             } catch (ExecutionException e) {
+                if (e.getCause() instanceof TestAbortedException skipped) {
+                    throw skipped;
+                }
                 System.out.println(name + " FAILED: " + e.getCause());
                 throw new AssertionError(name + ": " + e.getCause().getMessage(), e.getCause());
             }

@@ -118,8 +118,10 @@ class ConformanceIT {
         for (var adapter : adapters) {
             for (var scenario : scenarios) {
                 if (adapter.runs(scenario)) {
-                    checks.add(
-                            adapter.name() + " " + scenario.name(), () -> ScenarioRun.run(cluster, adapter, scenario));
+                    checks.add(adapter.name() + " " + scenario.name(), () -> {
+                        scenario.balancer().map(Tool::new).ifPresent(Tool::isNeeded);
+                        ScenarioRun.run(cluster, adapter, scenario);
+                    });
                 }
             }
         }

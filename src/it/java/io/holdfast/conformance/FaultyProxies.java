@@ -59,9 +59,12 @@ final class FaultyProxies implements AutoCloseable {
     record Recorded(String line, Headers headers, String body, long nanos) {}
 
     private final List<HttpServer> servers = new ArrayList<>();
+    private final List<HandshakeRelay> relays = new ArrayList<>();
+    private final List<URI> urls = new ArrayList<>();
     private final List<ProxyFault> faults = new CopyOnWriteArrayList<>();
     private final Queue<Recorded> requests = new ConcurrentLinkedQueue<>();
     private final Set<List<InetSocketAddress>> connections = ConcurrentHashMap.newKeySet();
+    private final Set<List<InetSocketAddress>> silenced = ConcurrentHashMap.newKeySet();
     private final Map<String, HttpResponse<byte[]>> replays = new HashMap<>();
     private final AtomicInteger concurrent = new AtomicInteger();
     private final AtomicInteger concurrentMax = new AtomicInteger();
@@ -86,14 +89,21 @@ final class FaultyProxies implements AutoCloseable {
             });
             server.start();
             servers.add(server);
+            int port = server.getAddress().getPort();
+            if (tls != null) {
+                relays.add(new HandshakeRelay(port, () -> refusesHandshake(node), THREADS));
+                port = relays.getLast().port();
+            }
+            urls.add(URI.create((tls == null ? "http" : "https") + "://127.0.0.1:" + port));
         }
     }
 
-    String urls() {
-        return servers.stream()
-                .map(it -> (it instanceof HttpsServer ? "https" : "http") + "://127.0.0.1:"
-                        + it.getAddress().getPort())
-                .collect(Collectors.joining(","));
+    private boolean refusesHandshake(URI node) {
+        return faults.stream().anyMatch(fault -> fault.kind.equals("tls-alert") && fault.hit(node, "", null));
+    }
+
+    List<URI> urls() {
+        return urls;
     }
 
     /** Returns the number of connections that have carried a request. */
@@ -106,6 +116,9 @@ final class FaultyProxies implements AutoCloseable {
     }
 
     void add(ProxyFault fault) {
+        if (fault.kind.equals("silence")) {
+            silenced.addAll(connections);
+        }
         faults.add(fault);
     }
 
@@ -120,10 +133,13 @@ final class FaultyProxies implements AutoCloseable {
         var line = exchange.getRequestMethod() + " "
                 + exchange.getRequestURI().toString().replaceFirst("^/api/v1/", "");
         requests.add(new Recorded(line, exchange.getRequestHeaders(), new String(body, UTF_8), System.nanoTime()));
-        connections.add(List.of(exchange.getLocalAddress(), exchange.getRemoteAddress()));
+        var connection = List.of(exchange.getLocalAddress(), exchange.getRemoteAddress());
+        connections.add(connection);
         boolean isReplayed = false;
         for (var fault : faults) {
-            if (fault.hit(node, line, null)) {
+            boolean isExempt =
+                    fault.kind.equals("tls-alert") || (fault.kind.equals("silence") && !silenced.contains(connection));
+            if (!isExempt && fault.hit(node, line, null)) {
                 switch (fault.kind) {
                     case "respond" -> {
                         imitate(exchange, fault.step);
@@ -216,8 +232,11 @@ final class FaultyProxies implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         faults.forEach(ProxyFault::heal);
         servers.forEach(server -> server.stop(0));
+        for (var relay : relays) {
+            relay.close();
+        }
     }
 }

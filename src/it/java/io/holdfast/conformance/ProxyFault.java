@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 final class ProxyFault {
 
     private static final Set<String> BEFORE_FORWARDING =
-            Set.of("respond", "replay", "observe", "hold-request", "freeze");
+            Set.of("respond", "replay", "observe", "hold-request", "freeze", "silence", "tls-alert");
     private static final Set<String> AFTER_FORWARDING = Set.of("drop-response", "hold-response", "rewrite");
 
     final JsonNode step;

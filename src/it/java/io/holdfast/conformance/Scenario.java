@@ -3,6 +3,7 @@ package io.holdfast.conformance;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /** A file of {@code clients/conformance/scenarios}. */
@@ -28,6 +29,11 @@ record Scenario(String name, JsonNode definition) {
     /** Returns whether the scenario needs so much processor time that it would disturb the timed ones. */
     boolean isHeavy() {
         return definition.has("heavy");
+    }
+
+    /** Returns the program that runs in front of the proxies, with the manual's configuration. */
+    Optional<String> balancer() {
+        return definition.optional("balancer").map(JsonNode::asString);
     }
 
     boolean isSelected() {

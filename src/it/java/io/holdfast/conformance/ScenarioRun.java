@@ -2,9 +2,12 @@ package io.holdfast.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.docs.ReverseProxy;
 import io.holdfast.process.Await;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -13,13 +16,19 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Runs the steps of one scenario with one adapter; see {@code clients/conformance/README.md}. */
-final class ScenarioRun {
+final class ScenarioRun implements AutoCloseable {
+
+    private interface ClientLauncher {
+        AdapterProcess start() throws IOException, InterruptedException;
+    }
 
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([\\w.]+)}");
     private static final AtomicInteger RUNS = new AtomicInteger();
@@ -27,18 +36,21 @@ final class ScenarioRun {
 
     private final ConformanceCluster cluster;
     private final FaultyProxies proxies;
-    private final AdapterProcess client;
+    private final ClientLauncher launcher;
     private final String name;
     private final ObjectNode variables;
     private final Map<String, ProxyFault> faults = new HashMap<>();
+    private AdapterProcess client;
 
-    private ScenarioRun(ConformanceCluster cluster, FaultyProxies proxies, AdapterProcess client, String name) {
+    private ScenarioRun(ConformanceCluster cluster, FaultyProxies proxies, ClientLauncher launcher, String name)
+            throws IOException, InterruptedException {
         this.cluster = cluster;
         this.proxies = proxies;
-        this.client = client;
+        this.launcher = launcher;
         this.name = name;
         variables = JsonPatterns.object(
                 Map.of("name", name, "node", cluster.urls().getFirst().toString(), "long", "ü".repeat(500)));
+        client = launcher.start();
     }
 
     static void run(ConformanceCluster cluster, Adapter adapter, Scenario scenario)
@@ -64,15 +76,35 @@ final class ScenarioRun {
             var trusted = cluster.authority("trusted").root().toString();
             environment.putAll(Map.of("HOLDFAST_CA", trusted, "NODE_EXTRA_CA_CERTS", trusted));
         }
-        try (var proxies = new FaultyProxies(cluster.urls(), tls)) {
-            environment.put("HOLDFAST_URL", proxies.urls());
-            try (var client = new AdapterProcess(adapter, environment, options)) {
-                new ScenarioRun(cluster, proxies, client, name).runSteps(definition.get("steps"));
-                assertThat(client.transcript())
+        try (var proxies = new FaultyProxies(cluster.urls(), tls);
+                var balancer =
+                        startBalancer(scenario, proxies, cluster.directory().resolve(name + "-balancer"))) {
+            var urls = balancer == null ? proxies.urls() : List.of(URI.create("http://127.0.0.1:" + balancer.port()));
+            environment.put(
+                    "HOLDFAST_URL",
+                    urls.stream()
+                            .limit(definition.path("urls").asInt(urls.size()))
+                            .map(URI::toString)
+                            .collect(Collectors.joining(",")));
+            try (var run =
+                    new ScenarioRun(cluster, proxies, () -> new AdapterProcess(adapter, environment, options), name)) {
+                run.runSteps(definition.get("steps"));
+                assertThat(run.client.transcript())
                         .as("the output has no key")
                         .doesNotContainPattern("hf_\\p{XDigit}{16}_");
             }
         }
+    }
+
+    private static @Nullable ReverseProxy startBalancer(Scenario scenario, FaultyProxies proxies, Path directory)
+            throws IOException {
+        if (scenario.balancer().isEmpty()) {
+            return null;
+        }
+        return new ReverseProxy(
+                scenario.balancer().get(),
+                node -> proxies.urls().get(node - 1).getPort(),
+                Files.createDirectory(directory));
     }
 
     private void runSteps(JsonNode steps) throws InterruptedException {
@@ -143,10 +175,22 @@ final class ScenarioRun {
             }
             case "sleep" -> Thread.sleep(seconds(subject));
             case "signal" -> client.signal(subject.asString());
+            case "restart" -> {
+                client.close();
+                client = launcher.start();
+            }
+            case "handle" -> handle(seconds(subject));
             case "writeKey" -> Files.writeString(cluster.directory().resolve(name), subject.asString());
             case "exit" -> assertThat(client.awaitExit()).isEqualTo(subject.asInt());
             default -> throw new IllegalArgumentException("unknown step " + kind);
         }
+    }
+
+    /** Lets the handler of the next message succeed after the given time. */
+    private void handle(Duration time) throws IOException, InterruptedException {
+        var message = client.take(JsonPatterns.object(Map.of("event", "message")));
+        Thread.sleep(time);
+        client.call("finish", name, Map.of("task", message.get("task")));
     }
 
     private static Duration seconds(JsonNode number) {
@@ -211,5 +255,10 @@ final class ScenarioRun {
                             requests.getLast().nanos() - requests.getFirst().nanos()))
                     .isGreaterThanOrEqualTo(seconds(step.get("span")));
         }
+    }
+
+    @Override
+    public void close() {
+        client.close();
     }
 }

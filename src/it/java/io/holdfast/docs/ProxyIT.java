@@ -69,7 +69,7 @@ class ProxyIT {
     static void start() throws IOException {
         PROGRAMS.forEach(program -> new Tool(program).isNeeded());
         for (var program : PROGRAMS) {
-            var proxy = new ReverseProxy(program, SharedCluster.launcher(), directory);
+            var proxy = new ReverseProxy(program, SharedCluster.launcher()::httpPort, directory);
             PROXIES.add(proxy);
             for (int i = 0; i < NODES; i++) {
                 POLLS.add(CompletableFuture.supplyAsync(

@@ -2,7 +2,6 @@ package io.holdfast.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.fixture.Launcher;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
 import java.io.IOException;
@@ -11,10 +10,11 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import java.util.regex.Pattern;
 
-/** An nginx or an HAProxy in front of the shared cluster, with its configuration from docs/operate/proxies.md. */
-final class ReverseProxy implements AutoCloseable {
+/** An nginx or an HAProxy in front of three nodes, with its configuration from docs/operate/proxies.md. */
+public final class ReverseProxy implements AutoCloseable {
 
     private static final String NGINX_MAIN = """
         daemon off;
@@ -36,8 +36,11 @@ final class ReverseProxy implements AutoCloseable {
     private final int port = Ports.free();
     private final Process process;
 
-    /** @param program nginx or haproxy */
-    ReverseProxy(String program, Launcher cluster, Path directory) throws IOException {
+    /**
+     * @param program nginx or haproxy
+     * @param nodePorts returns the HTTP port of a node, counted from 1
+     */
+    public ReverseProxy(String program, IntUnaryOperator nodePorts, Path directory) throws IOException {
         this.program = program;
         var block = Pattern.compile("(?s)```" + program + "\n(.*?)```")
                 .matcher(Files.readString(Path.of("docs", "operate", "proxies.md")));
@@ -47,7 +50,7 @@ final class ReverseProxy implements AutoCloseable {
                 .replaceAll(found -> ":"
                         + (found.group(1).equals("00")
                                 ? port
-                                : cluster.httpPort(Integer.parseInt(found.group(1)) - 80)));
+                                : nodePorts.applyAsInt(Integer.parseInt(found.group(1)) - 80)));
         var file = directory.resolve(program + ".conf");
         var log = directory.resolve(program + ".log");
         boolean isNginx = program.equals("nginx");
@@ -72,7 +75,7 @@ final class ReverseProxy implements AutoCloseable {
         }
     }
 
-    int port() {
+    public int port() {
         return port;
     }
 
