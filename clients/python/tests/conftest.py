@@ -7,6 +7,7 @@ from pathlib import Path
 from uuid import uuid4
 
 import pytest
+from stub_node import StubNode
 from support import LONG_TIMEOUTS, Launcher
 
 from holdfast_client import Holdfast, Queue
@@ -27,6 +28,12 @@ def url(holdfast_node: DisposableNode) -> str:
 def client(url: str) -> Iterator[Holdfast]:
     with Holdfast(url, **LONG_TIMEOUTS) as client:
         yield client
+
+
+@pytest.fixture
+def stub() -> Iterator[StubNode]:
+    with StubNode() as node:
+        yield node
 
 
 @pytest.fixture

@@ -10,7 +10,8 @@ from support import TIMEOUT
 
 from holdfast_client import AsyncHoldfast, HoldfastError, OutcomeUnknownError, UnavailableError
 from holdfast_client._config import Config
-from holdfast_client._http import Endpoint, _Codec
+from holdfast_client._connections import Endpoint
+from holdfast_client._http import _Codec
 from holdfast_client._transport import Lane, Request, Transport
 
 HEAD = b"HTTP/1.1 200 OK\r\nHoldfast-Node: n1\r\n"

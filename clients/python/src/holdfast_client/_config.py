@@ -3,10 +3,12 @@ import re
 import ssl
 from collections.abc import Callable, Sequence
 from contextlib import suppress
+from importlib import import_module
 from pathlib import Path
-from typing import TypedDict
+from typing import TypedDict, cast
 from urllib.parse import urlsplit
 
+from ._runtime import log
 from ._values import Duration, Serializer, positive_int, seconds
 
 
@@ -15,8 +17,11 @@ class ClientOptions(TypedDict, total=False):
     """An API key or token, or a function that is called for each request. The default is `HOLDFAST_KEY`."""
     key_file: str | os.PathLike[str] | None
     """A file with the key or token, which is read for each request."""
-    tls: ssl.SSLContext | None
-    """By default, the authority in the file `HOLDFAST_CA` is trusted, or else those of the system."""
+    tls: ssl.SSLContext | bool | str | os.PathLike[str] | None
+    """A context, the path of the authorities to trust, or `True` for the public ones and `HOLDFAST_CA`.
+
+    By default, the authority in the file `HOLDFAST_CA` is trusted, or else those of the system.
+    """
     session_name: str
     session_ttl: Duration
     """How soon the locks of a dead process are released. The default is 15 seconds."""
@@ -42,7 +47,7 @@ class Config:
             raise ValueError("pass the addresses of the nodes, such as http://127.0.0.1:8081, or set HOLDFAST_URL")
         self.urls = [_address(each.strip()) for each in (url.split(",") if isinstance(url, str) else url)]
         self.key = _key_source(options)
-        self.tls = options.get("tls") or _default_tls(self.urls)
+        self.tls = _tls_context(options.get("tls"), self.urls)
         self.session_name = options.get("session_name", "python")
         self.session_ttl = seconds("session_ttl", options.get("session_ttl", 15))
         self.lock_delay = seconds("lock_delay", options.get("lock_delay", 0))
@@ -66,14 +71,42 @@ def _address(url: str) -> str:
     return parts.geturl().rstrip("/")
 
 
-def _default_tls(urls: list[str]) -> ssl.SSLContext:
+def _tls_context(option: object, urls: list[str]) -> ssl.SSLContext:
+    if hasattr(option, "wrap_bio"):  # gevent replaces the class, so `isinstance` would refuse an older context
+        return cast(ssl.SSLContext, option)
     if not any(url.startswith("https:") for url in urls):
         return ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)  # loading the authorities is slow
-    authority = os.environ.get("HOLDFAST_CA") or None
+    if option is True:
+        return _public_authorities()
+    if option and isinstance(option, str | os.PathLike):
+        return _trusting("tls", os.fspath(option))
+    if option:
+        raise TypeError(f"tls must be an ssl.SSLContext, the path of an authority or True, but is {option!r}")
+    if option is False:
+        log.warning("tls=False does not disable TLS or its verification; use http:// addresses, or pass a context")
+    return _trusting("HOLDFAST_CA", os.environ.get("HOLDFAST_CA") or None)
+
+
+def _trusting(setting: str, path: str | None) -> ssl.SSLContext:
     try:
-        return ssl.create_default_context(cafile=authority)
+        if path and os.path.isdir(path):
+            return ssl.create_default_context(capath=path)
+        return ssl.create_default_context(cafile=path)
     except OSError as error:
-        raise ValueError(f"HOLDFAST_CA must name a PEM certificate, but {authority} fails: {error}") from error
+        raise ValueError(f"{setting} must name a PEM certificate, but {path} fails: {error}") from error
+
+
+def _public_authorities() -> ssl.SSLContext:
+    context = _trusting("HOLDFAST_CA", None)
+    if not (os.environ.get("SSL_CERT_FILE") or os.environ.get("SSL_CERT_DIR")):
+        with suppress(ImportError):  # some installations of Python have no other authorities
+            context.load_verify_locations(import_module("certifi").where())
+    if authority := os.environ.get("HOLDFAST_CA"):
+        try:
+            context.load_verify_locations(authority)
+        except OSError as error:
+            log.warning("cannot read the certificates in HOLDFAST_CA: %s", error)
+    return context
 
 
 def _checked(key: str) -> str:

@@ -7,15 +7,18 @@ import threading
 from collections.abc import Mapping
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
+from itertools import groupby
 from time import monotonic
-from typing import Self
+from typing import Literal, Self
 
 from ._callbacks import Callback, InterruptedCallbackError
 from ._context import Context
 from ._errors import HoldfastError, RetryLaterError, UnprocessableError
+from ._heartbeat import HeartbeatChannel
 from ._runtime import log, private_loop, wait_for
+from ._session import RETRY_SECONDS
 from ._threads import Cancellation, Wakeup, start_native_thread
-from ._transport import HeartbeatChannel, Lane, Request, Transport
+from ._transport import Lane, Request, Transport
 from ._values import Content, Json, decoded_by, members, segment
 
 BATCH_MAX = 100
@@ -84,6 +87,20 @@ class Delivery:
     @property
     def _deadline(self) -> float:
         return self._confirmed + self.visibility * 0.8
+
+    @property
+    def handling(self) -> bool:
+        return self._handling is not None
+
+    async def report_start(self) -> None:
+        """Makes the expiry of this prefetched delivery count as a failure. If that fails, no handler may start."""
+        path, body = f"{self.queue}/receipts/{segment(self.receipt)}", members(visibility=self.visibility)
+        request = Request("PATCH", path, body, headers={"Prefer": "start"}, lane=Lane.FOLLOW_UP)
+        try:
+            await self._context.json(request)
+            self.confirm(max(request.sent, self._confirmed))
+        except HoldfastError as error:
+            self.cancel(f"its start was not confirmed: {error}")
 
     async def verify(self) -> bool:
         """Returns whether a handler may start. After a long poll or a late response, only an extension shows that."""
@@ -177,6 +194,30 @@ class Delivery:
             self._watch()
 
 
+async def settle_all(context: Context, action: Literal["acks", "releases"], deliveries: list[Delivery]) -> None:
+    """Settles up to one batch. After a subscription was renewed, its deliveries belong to several queues."""
+    for queue, group in groupby(deliveries, key=lambda delivery: delivery.queue):
+        receipts = [delivery.receipt for delivery in group]
+        deadline = monotonic() + context.config.timeout
+        try:
+            while receipts := await _settle_once(context, queue, action, receipts):
+                if monotonic() >= deadline:
+                    raise HoldfastError("their shard is unavailable", "unavailable")
+                await asyncio.sleep(RETRY_SECONDS)
+        except HoldfastError as error:
+            log.warning("%d messages of %s may be redelivered after a timeout: %s", len(receipts), queue, error)
+
+
+async def _settle_once(context: Context, queue: str, action: str, receipts: list[str]) -> list[str]:
+    """Returns the receipts to send again."""
+    body = {action: receipts if action == "acks" else [{"receipt": receipt} for receipt in receipts]}
+    request = Request("POST", f"{queue}/settle", body, lane=Lane.FOLLOW_UP, outlives_client=True)
+    outcomes = [result["outcome"] for result in (await context.json(request))["outcomes"]]
+    if action == "acks" and (stale := outcomes.count("stale")):
+        log.warning("%d messages of %s may be redelivered, because their deliveries had ended", stale, queue)
+    return [each for each, outcome in zip(receipts, outcomes, strict=True) if outcome in ("unavailable", "unknown")]
+
+
 class VisibilityExtender:
     """Extends the deliveries of one worker in batches, from its own thread."""
 
@@ -227,7 +268,8 @@ class VisibilityExtender:
         for delivery in batch:
             delivery.extension_due = sent + min(visibility / 10, 1)
         try:
-            response = self._channel.send(Request("POST", f"{queue}/settle", body), max(visibility / 4, 0.5))
+            request = Request("POST", f"{queue}/settle", body)
+            response, sent = self._channel.send(request, visibility / 15, max(visibility / 3, 0.5))
             for delivery, result in zip(batch, response["outcomes"], strict=True):
                 if result["outcome"] == "done":
                     delivery.confirm(sent)

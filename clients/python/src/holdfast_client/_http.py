@@ -1,25 +1,16 @@
-"""HTTP/1.1 connections: an asynchronous one for calls, and a blocking one for heartbeats."""
+"""Exchanges HTTP/1.1 requests and responses on one connection."""
 
 import asyncio
 import json
-import socket
-import ssl
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Iterable
 from dataclasses import dataclass
-from functools import partial
 from time import monotonic
-from typing import Any, NamedTuple, Self, cast
-from urllib.parse import quote, urlsplit
+from typing import Any, NamedTuple, cast
 
 import h11
 
-from ._runtime import T
+from ._compression import decompress
 
-_IDLE_SECONDS = 5
-"""Shorter than the idle timeouts of nodes and proxies, which could otherwise close a connection as it is reused."""
-
-_READ_BYTES = 64 * 1024
 _OVERSIZE_BYTES = 3 * 512 * 1024
 """More than the largest valid request of this client, a message of 1 MiB in base64."""
 
@@ -31,26 +22,14 @@ class WireRequest(NamedTuple):
     body: bytes
 
 
-class Endpoint:
-    def __init__(self, url: str, tls: ssl.SSLContext) -> None:
-        parts = urlsplit(url)
-        self.tls = tls if parts.scheme == "https" else None
-        self.host = (parts.hostname or "").encode("idna").decode()
-        default_port = 443 if self.tls else 80
-        self.port = parts.port or default_port
-        host = f"[{self.host}]" if ":" in self.host else self.host
-        self._authority = host if self.port == default_port else f"{host}:{self.port}"
-        self._prefix = quote(parts.path, safe="/%:;=,+!$&'()*")
-
-    def request(self, method: str, target: str, headers: dict[str, str], body: bytes) -> WireRequest:
-        headers = {"Host": self._authority, **headers}
-        if body or method not in ("GET", "DELETE"):
-            headers["Content-Length"] = str(len(body))
-        fields = [(name.encode(), value.encode()) for name, value in headers.items()]
-        try:
-            return WireRequest(h11.Request(method=method, target=self._prefix + target, headers=fields), body)
-        except h11.LocalProtocolError as error:
-            raise ValueError(f"the request is invalid: {error}") from None
+def wire_request(method: str, target: str, headers: dict[str, str], body: bytes) -> WireRequest:
+    if body or method not in ("GET", "DELETE"):
+        headers = {**headers, "Content-Length": str(len(body))}
+    fields = [(name.encode(), value.encode()) for name, value in headers.items()]
+    try:
+        return WireRequest(h11.Request(method=method, target=target, headers=fields), body)
+    except h11.LocalProtocolError as error:
+        raise ValueError(f"the request is invalid: {error}") from None
 
 
 @dataclass
@@ -62,6 +41,20 @@ class Response:
 
     def json(self) -> Any:
         return json.loads(self.content) if self.content else {}
+
+
+def _combined(fields: Iterable[tuple[bytes, bytes]]) -> dict[str, str]:
+    """Joins the lines of a repeated header. A line that a proxy has merely duplicated counts once."""
+    headers: dict[str, str] = {}
+    for raw_name, raw_value in fields:
+        name = raw_name.decode()
+        try:
+            value = raw_value.decode()
+        except UnicodeDecodeError:
+            value = raw_value.decode("latin-1")
+        if headers.setdefault(name, value) != value:
+            headers[name] += f", {value}"
+    return headers
 
 
 class _Codec:
@@ -86,8 +79,7 @@ class _Codec:
         try:
             while (event := self._state.next_event()) is not h11.NEED_DATA:
                 if isinstance(event, h11.Response):
-                    headers = {name.decode(): value.decode(errors="replace") for name, value in event.headers}
-                    self._response = Response(event.status_code, headers)
+                    self._response = Response(event.status_code, _combined(event.headers))
                 elif isinstance(event, h11.Data):
                     self._chunks.append(event.data)
                 elif isinstance(event, h11.EndOfMessage):
@@ -104,7 +96,8 @@ class _Codec:
             state.start_next_cycle()
             self.reusable = True
         content, self._chunks = b"".join(self._chunks), []
-        return Response(self._response.status, self._response.headers, content)
+        status, headers = self._response.status, self._response.headers
+        return Response(status, headers, decompress(content, headers.get("content-encoding", "")))
 
 
 class Connection(asyncio.Protocol):
@@ -113,22 +106,14 @@ class Connection(asyncio.Protocol):
     _transport: asyncio.Transport
 
     def __init__(self) -> None:
+        self.used_at = monotonic()
         self._codec = _Codec()
         self._outcome: asyncio.Future[Response | Exception] | None = None
-        self._used = monotonic()
         self._closed = False
-
-    @classmethod
-    async def open(cls, endpoint: Endpoint) -> Self:
-        loop = asyncio.get_running_loop()
-        _, connection = await loop.create_connection(
-            cls, endpoint.host, endpoint.port, ssl=endpoint.tls, happy_eyeballs_delay=0.25
-        )
-        return connection
 
     @property
     def reusable(self) -> bool:
-        return self._codec.reusable and not self._closed and monotonic() - self._used < _IDLE_SECONDS
+        return self._codec.reusable and not self._closed
 
     async def exchange(self, request: WireRequest) -> Response:
         if self._closed:
@@ -143,7 +128,7 @@ class Connection(asyncio.Protocol):
         if not pending.done():
             self._transport.write(head + self._codec.encode_body(request))
         outcome: Response | Exception = await pending
-        self._outcome, self._used = None, monotonic()
+        self._outcome, self.used_at = None, monotonic()
         if isinstance(outcome, Exception):
             raise outcome
         return outcome
@@ -174,56 +159,3 @@ class Connection(asyncio.Protocol):
         self._closed = True
         if self._outcome and not self._outcome.done():
             self._outcome.set_result(exc or ConnectionError("the connection was closed"))
-
-
-class _TlsStream:
-    """TLS over a blocking socket. `wrap_socket` fails if the context is older than gevent's patches."""
-
-    def __init__(self, plain: socket.socket, context: ssl.SSLContext, host: str) -> None:
-        self._plain = plain
-        self._incoming, self._outgoing = ssl.MemoryBIO(), ssl.MemoryBIO()
-        self._tls = context.wrap_bio(self._incoming, self._outgoing, server_hostname=host)
-
-    def sendall(self, data: bytes) -> None:
-        if not self._tls.version():
-            self._perform(self._tls.do_handshake)
-        while data:
-            data = data[self._perform(partial(self._tls.write, data)) :]
-        self._plain.sendall(self._outgoing.read())
-
-    def recv(self, size: int) -> bytes:
-        return self._perform(partial(self._tls.read, size))
-
-    def _perform(self, operation: Callable[[], T]) -> T:
-        while True:
-            with suppress(ssl.SSLWantReadError):
-                return operation()
-            if self._outgoing.pending:
-                self._plain.sendall(self._outgoing.read())
-            if not (data := self._plain.recv(_READ_BYTES)):
-                raise ConnectionError("the connection was closed")
-            self._incoming.write(data)
-
-
-class BlockingConnection:
-    def __init__(self, endpoint: Endpoint, timeout: float) -> None:
-        self.endpoint = endpoint
-        self._codec = _Codec()
-        self._socket = socket.create_connection((endpoint.host, endpoint.port), timeout)
-        self._stream = _TlsStream(self._socket, endpoint.tls, endpoint.host) if endpoint.tls else self._socket
-
-    @property
-    def reusable(self) -> bool:
-        return self._codec.reusable
-
-    def exchange(self, request: WireRequest, timeout: float) -> Response:
-        """The timeout applies to each read and write, so it excludes the time that this thread waits for the GIL."""
-        if self._socket.gettimeout() != timeout:
-            self._socket.settimeout(timeout)
-        self._stream.sendall(self._codec.encode_head(request) + self._codec.encode_body(request))
-        while True:
-            if response := self._codec.decode(self._stream.recv(_READ_BYTES)):
-                return response
-
-    def close(self) -> None:
-        self._socket.close()

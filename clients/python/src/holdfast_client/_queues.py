@@ -12,12 +12,12 @@ from typing import Literal, NotRequired, TypeAlias, TypedDict, Unpack
 from zoneinfo import ZoneInfo
 
 from ._callbacks import as_listener, on_current_loop
-from ._context import FAREWELL_SECONDS, Context, log_warnings
+from ._context import Context, log_warnings
 from ._delivery import Message
 from ._errors import BatchError, HoldfastError, OutcomeUnknownError, UnavailableError, from_problem
 from ._grants import GrantState, fence
 from ._outgoing import SendOptions, as_item, as_items, as_query, batches, message_options
-from ._runtime import Opening, log, spawn
+from ._runtime import Opening, log
 from ._session import RETRY_SECONDS, Session
 from ._signals import in_main_task, sigterm_event
 from ._summaries import QueueConsumer, ScheduleStatus, schedule_status
@@ -414,8 +414,5 @@ class _TemporaryQueue(Source):
 
     async def dispose(self) -> None:
         if self._session:
-            await asyncio.wait([spawn(self._delete(self._session))], timeout=FAREWELL_SECONDS)
-
-    async def _delete(self, session: Session) -> None:
-        with suppress(HoldfastError):
-            await session.deliver(Request("DELETE", self.path))
+            with suppress(HoldfastError):
+                await self._session.deliver(Request("DELETE", self.path))

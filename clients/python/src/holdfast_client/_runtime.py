@@ -4,18 +4,21 @@ import asyncio
 import functools
 import logging
 import os
-import socket
+import ssl
 import sys
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Coroutine, Generator
+from collections.abc import Callable, Coroutine, Generator, Iterator
 from contextlib import suppress
-from typing import Any, Generic, ParamSpec, Self, TypeAlias, TypeVar
+from time import monotonic
+from typing import Any, ClassVar, Generic, ParamSpec, Self, TypeAlias, TypeVar
 
 from ._threads import Promise, callback_pool, start_native_thread, unpatched
 
 T = TypeVar("T")
 P = ParamSpec("P")
 Coro: TypeAlias = Coroutine[Any, Any, T]
+
+_POLL_INTERVAL_SECONDS = 0.005
 
 
 class _Log(logging.LoggerAdapter[logging.Logger]):
@@ -34,12 +37,6 @@ class _Log(logging.LoggerAdapter[logging.Logger]):
 log = _Log(logging.getLogger("holdfast_client"))
 
 
-class _PrivateLoop(asyncio.SelectorEventLoop):
-    async def getaddrinfo(self, *args: Any, **kwargs: Any) -> Any:
-        """Avoids the default executor, which stops with the main thread and does not work under gevent."""
-        return await in_pool(lambda: socket.getaddrinfo(*args, **kwargs))
-
-
 # A forked child keeps its parent's loop referenced: finalizing it would disturb the sockets that they share.
 _loops: dict[int, asyncio.AbstractEventLoop] = {}
 _tasks: set[asyncio.Task[Any]] = set()
@@ -48,12 +45,39 @@ _tasks: set[asyncio.Task[Any]] = set()
 def private_loop() -> asyncio.AbstractEventLoop:
     pid = os.getpid()
     if pid not in _loops:
-        loop = _PrivateLoop(unpatched("selectors", "DefaultSelector")())
+        loop = asyncio.SelectorEventLoop(unpatched("selectors", "DefaultSelector")())
         if _loops.setdefault(pid, loop) is loop:
             start_native_thread("holdfast", loop.run_forever)
         else:
             loop.close()
     return _loops[pid]
+
+
+class DedicatedLoop(asyncio.SelectorEventLoop):
+    """An event loop that its thread runs for one operation at a time, with few system calls."""
+
+    _open: ClassVar[set["DedicatedLoop"]] = set()
+    """Like `_loops`, keeps a forked child from finalizing them."""
+
+    def __init__(self) -> None:
+        selector = unpatched("selectors", "DefaultSelector")()
+        self._select, self._selected_at = selector.select, 0.0
+        selector.select = self._select_sparingly
+        super().__init__(selector)
+        self._open.add(self)
+
+    def _select_sparingly(self, timeout: float | None) -> Any:
+        """asyncio polls between any two steps of a task, and each poll would hand the GIL to the busy handlers."""
+        if timeout == 0 and monotonic() - self._selected_at < _POLL_INTERVAL_SECONDS:
+            return []
+        events = self._select(timeout)
+        self._selected_at = monotonic()
+        return events
+
+    def dispose(self) -> None:
+        self.run_until_complete(asyncio.sleep(0))  # lets closed connections release their sockets
+        self.close()
+        self._open.discard(self)
 
 
 def spawn(work: Coro[T]) -> asyncio.Task[T]:
@@ -67,6 +91,44 @@ async def wait_for(event: asyncio.Event, timeout: float) -> None:
     with suppress(TimeoutError):
         async with asyncio.timeout(timeout):
             await event.wait()
+
+
+async def race(attempts: Iterator[Coro[T]], delay: float, discard: Callable[[T], object] = id) -> T:
+    """Returns the first result. The next attempt starts after the delay, or when another has raised an `OSError`."""
+    pending: set[asyncio.Task[T]] = set()
+    try:
+        winner = await _first_success(attempts, delay, pending)
+        await _cancel(pending - {winner})
+        pending.remove(winner)
+        return winner.result()
+    finally:
+        for task in pending:  # includes the winner if the caller was cancelled
+            task.add_done_callback(lambda task: task.cancelled() or task.exception() or discard(task.result()))
+        await _cancel(pending)
+
+
+async def _cancel(tasks: set[asyncio.Task[T]]) -> None:
+    if running := [task for task in tasks if task.cancel()]:
+        await asyncio.wait(running)
+
+
+async def _first_success(attempts: Iterator[Coro[T]], delay: float, pending: set[asyncio.Task[T]]) -> asyncio.Task[T]:
+    errors: list[OSError] = []
+    while (attempt := next(attempts, None)) or pending:
+        if attempt:
+            pending.add(spawn(attempt))
+        done, _ = await asyncio.wait(pending, timeout=delay, return_when=asyncio.FIRST_COMPLETED)
+        if not done:  # a response may have arrived while this thread was waiting for the GIL
+            done, _ = await asyncio.wait(pending, timeout=0.01, return_when=asyncio.FIRST_COMPLETED)
+        for task in done:
+            try:
+                task.result()
+                return task
+            except OSError as error:
+                pending.remove(task)
+                errors.append(error)
+    # A failed handshake explains more than the refusal of another address.
+    raise max(errors, key=lambda error: isinstance(error, ssl.SSLError))
 
 
 class Resource(ABC):

@@ -8,9 +8,10 @@ from dataclasses import dataclass
 from time import monotonic
 
 from ._errors import OUTAGES, GrantLostError, HoldfastError, NotAllowedError
+from ._heartbeat import HeartbeatChannel
 from ._runtime import log, private_loop, spawn, wait_for
 from ._threads import Cancellation, Promise, Wakeup, start_native_thread
-from ._transport import HeartbeatChannel, Lane, Request, Transport
+from ._transport import Lane, Request, Transport
 from ._values import Json, segment
 
 RETRY_SECONDS = 0.25
@@ -82,9 +83,9 @@ class Session:
     def _keep_alive(self) -> None:
         channel, reason = HeartbeatChannel(self.transport), "no node confirmed the session in time"
         while self._await_keepalive():
-            sent = monotonic()
             try:
-                channel.send(Request("POST", f"sessions/{self.id}/keepalive"), self._ttl / 6)
+                request = Request("POST", f"sessions/{self.id}/keepalive")
+                sent = channel.send(request, self._ttl / 30, self._remaining()).sent
                 if self.alive:
                     self._confirmed = sent
             except Exception as error:

@@ -193,3 +193,12 @@ _pools: dict[int, CallbackPool] = {}
 def callback_pool() -> CallbackPool:
     pid = os.getpid()
     return _pools.get(pid) or _pools.setdefault(pid, CallbackPool())
+
+
+def submit_native(work: Callable[[], T]) -> Promise[T]:
+    """Runs a blocking function of the client itself. Under gevent, the pool would make it wait for the application."""
+    if not _gevent():
+        return callback_pool().submit(work)
+    promise: Promise[T] = Promise()
+    start_native_thread("holdfast-worker", lambda: promise.complete(work))
+    return promise

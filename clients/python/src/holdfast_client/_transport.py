@@ -3,10 +3,11 @@
 import asyncio
 import math
 import random
+import re
 import ssl
 import sys
 import uuid
-from collections.abc import Mapping
+from collections.abc import Awaitable, Callable, Mapping
 from contextlib import suppress
 from dataclasses import KW_ONLY, dataclass, field
 from enum import Enum, auto
@@ -16,6 +17,7 @@ from urllib.parse import quote
 
 from ._admission import Admission, Slot
 from ._config import Config
+from ._connections import ConnectionPool, Endpoint, Progress
 from ._errors import (
     ConfigurationError,
     HoldfastError,
@@ -24,13 +26,16 @@ from ._errors import (
     closed_error,
     from_problem,
 )
-from ._http import BlockingConnection, Connection, Endpoint, Response, WireRequest
+from ._http import Response, WireRequest
 from ._runtime import in_pool
-from ._threads import callback_pool
 from ._values import Content, Json, as_json, as_text
 
 TRANSIENT = (408, 500, 502, 503, 504)
 _AVOID_SECONDS = 60
+_IDLE_SECONDS = 5
+"""Shorter than the idle timeouts of nodes and proxies, which could otherwise close a connection as it is reused."""
+
+_CERTIFICATE_ALERT = re.compile("alert [a-z ]*(certificate|unknown ca)")
 
 
 class Lane(Enum):
@@ -89,45 +94,34 @@ class Request:
 
 
 @dataclass(eq=False)
-class _Node:
+class Node:
     url: str
     endpoint: Endpoint
     name: str | None = None
     failed_at: float = -math.inf
-    idle: list[Connection] = field(default_factory=list)
-
-    async def connect(self) -> Connection:
-        while self.idle:
-            if (connection := self.idle.pop()).reusable:
-                return connection
-            connection.close()
-        return await Connection.open(self.endpoint)
-
-    def disconnect(self) -> None:
-        while self.idle:
-            self.idle.pop().close()
 
 
-class _Failure(NamedTuple):
+class Failure(NamedTuple):
     detail: str
     misconfigured: bool = False
     retry_after: float = 0
     problem: HoldfastError | None = None
 
 
-class _ConnectError(Exception):
-    """An attempt failed before anything was sent."""
+class _KeySourceError(OSError):
+    """The application's source of the key has failed."""
 
 
 class Transport:
     def __init__(self, config: Config) -> None:
         self.closed = False
-        self._config = config
-        self._nodes = [_Node(url, Endpoint(url, config.tls)) for url in random.sample(config.urls, len(config.urls))]
+        self.config = config
+        self.nodes = [Node(url, Endpoint(url, config.tls)) for url in random.sample(config.urls, len(config.urls))]
+        self.latest_key = "" if callable(config.key) else config.key
+        self._pools = {node: ConnectionPool(node.endpoint, _IDLE_SECONDS) for node in self.nodes}
         self._attempts: set[asyncio.Timeout] = set()
         self._lanes = {lane: Admission(asyncio.Semaphore(config.requests_max)) for lane in Lane}
         self._lanes[Lane.POLL] = Admission(asyncio.Semaphore(sys.maxsize))
-        self._latest_key = "" if callable(config.key) else config.key
 
     async def json(self, request: Request) -> Json:
         result: Json = (await self.send(request)).json()
@@ -149,16 +143,16 @@ class Transport:
         return response
 
     async def _retry(self, request: Request, slot: Slot) -> Response:
-        timeout = min(request.timeout, self._config.timeout)
+        timeout = min(request.timeout, self.config.timeout)
         deadline = monotonic() + timeout + request.wait
-        backoff, failure = 0.05, _Failure("no node served the requests ahead of it")
+        backoff, failure = 0.05, Failure("no node served the requests ahead of it")
         while True:
             deadline += await slot.acquire()
             if deadline - monotonic() < timeout / 10:
                 raise _give_up(request, failure, misconfigured=False) from failure.problem
             request.sent = request.sent or monotonic()
             misconfigured = True
-            for node in self._order(request.route):
+            for node in self.order(request.route):
                 # A frozen node accepts connections, so an attempt must leave time for the others.
                 outcome = await self._attempt(node, request, min(timeout / 3, deadline - monotonic()) + request.wait)
                 if isinstance(outcome, Response):
@@ -167,8 +161,6 @@ class Transport:
                 misconfigured &= failure.misconfigured
                 if failure.retry_after:
                     break
-                node.failed_at = monotonic()
-                node.disconnect()
                 if deadline - monotonic() < timeout / 10:
                     misconfigured = False
                     break
@@ -181,114 +173,94 @@ class Transport:
             await asyncio.sleep(pause)
             backoff = min(2 * backoff, 1)
 
-    def _order(self, route: Route) -> list[_Node]:
-        nodes = sorted(self._nodes, key=lambda node: node.failed_at)
+    def order(self, route: Route) -> list[Node]:
+        nodes = sorted(self.nodes, key=lambda node: node.failed_at)
         if route.leader:  # the leader, or else a node that may turn out to be it
             limit = monotonic() - _AVOID_SECONDS
             nodes.sort(key=lambda node: (max(node.failed_at, limit), node.name != route.leader, bool(node.name)))
         return nodes
 
-    async def _attempt(self, node: _Node, request: Request, timeout: float) -> Response | _Failure:
+    async def _attempt(self, node: Node, request: Request, timeout: float) -> Response | Failure:
         if self.closed and not request.outlives_client:
             raise closed_error()
-        limit = asyncio.timeout(timeout)
+        limit, progress = asyncio.timeout(timeout), Progress()
         self._attempts.add(limit)
         try:
             async with limit:
-                key = await self._key()
-                response = await self._exchange(node, request, key)
-                if response.status == 401 and (rotated := await self._key()) != key:
-                    response = await self._exchange(node, request, rotated)
-        except _ConnectError as error:
-            never_connected = not any(each.name for each in self._nodes)
-            untrusted = isinstance(error.__cause__, ssl.SSLCertVerificationError)
-            return _Failure(f"{error} ({error.__cause__!r})", never_connected or untrusted)
+                outcome = await attempt(node, self._pools[node], request, progress, await self.key(), self.key)
         except OSError as error:
-            return _Failure(f"did not respond ({error!r})")
+            outcome = failure_of(error, progress, has_connected=any(each.name for each in self.nodes))
         finally:
             self._attempts.discard(limit)
-        return _classify(node, request, response)
+        if isinstance(outcome, Failure) and not outcome.retry_after:
+            node.failed_at = monotonic()
+            node.endpoint.avoid(progress)
+        return outcome
 
-    async def _key(self) -> str:
-        if callable(source := self._config.key):
+    async def key(self) -> str:
+        if callable(source := self.config.key):
             try:
-                self._latest_key = await in_pool(source)
+                self.latest_key = await in_pool(source)
             except Exception as error:
-                raise _ConnectError("was not called, because the source of the key failed") from error
-        return self._latest_key
-
-    async def _exchange(self, node: _Node, request: Request, key: str) -> Response:
-        outgoing = _prepare(node, request, key)
-        try:
-            connection = await node.connect()
-        except OSError as error:
-            raise _ConnectError("cannot be reached") from error
-        try:
-            return await connection.exchange(outgoing)
-        except BaseException:
-            request.uncertain = True
-            raise
-        finally:
-            if connection.reusable and not self.closed:
-                node.idle.append(connection)
-            else:
-                connection.close()
+                raise _KeySourceError from error
+        return self.latest_key
 
     def close(self) -> None:
         self.closed = True
-        for attempt in self._attempts:
-            if not attempt.expired():
-                attempt.reschedule(0)
-        for node in self._nodes:
-            node.disconnect()
+        for limit in self._attempts:
+            if not limit.expired():
+                limit.reschedule(0)
+        for pool in self._pools.values():
+            pool.close()
 
 
-class HeartbeatChannel:
-    """Sends the keepalives or extensions of one dedicated thread over a blocking connection.
-
-    After each system call, a thread queues for the GIL behind all busy handlers. A heartbeat needs about five system
-    calls here. On the private loop, it would also wait for those of every other request.
-    """
-
-    def __init__(self, transport: Transport) -> None:
-        self._transport = transport
-        self._connection: BlockingConnection | None = None
-
-    def send(self, request: Request, timeout: float) -> Json:
-        """Makes one attempt. After a failure, the next one goes to another node."""
-        transport = self._transport
-        node, timeout = transport._order(request.route)[0], min(timeout, transport._config.timeout / 3)
-        try:
-            response = self._exchange(node, request, timeout)
-            if response.status == 401 and callable(source := transport._config.key):
-                transport._latest_key = callback_pool().submit(source).wait(timeout)
-                response = self._exchange(node, request, timeout)
-            outcome = _classify(node, request, response)
-        except OSError as error:
-            outcome = _Failure(f"did not respond ({error!r})")
-        if isinstance(outcome, _Failure):
-            node.failed_at = monotonic()
-            raise UnavailableError(f"{node.url} {outcome.detail}", "unavailable")
-        result: Json = outcome.json()
-        return result
-
-    def _exchange(self, node: _Node, request: Request, timeout: float) -> Response:
-        outgoing = _prepare(node, request, self._transport._latest_key)
-        if self._connection and self._connection.endpoint is node.endpoint and self._connection.reusable:
-            with suppress(ConnectionError, ssl.SSLError):  # the node may have closed it while it was idle
-                return self._connection.exchange(outgoing, timeout)
-        self.close()
-        self._connection = BlockingConnection(node.endpoint, timeout)
-        return self._connection.exchange(outgoing, timeout)
-
-    def close(self) -> None:
-        if self._connection:
-            self._connection.close()
-            self._connection = None
+async def attempt(
+    node: Node,
+    pool: ConnectionPool,
+    request: Request,
+    progress: Progress,
+    key: str,
+    current_key: Callable[[], Awaitable[str]],
+) -> Response | Failure:
+    """Sends the request, and once more if the key was rotated. Raises an `OSError` if there is no response."""
+    response = await _exchange(pool, request, _prepare(node, request, key), progress)
+    if response.status == 401 and (rotated := await current_key()) != key:
+        progress.address = None
+        response = await _exchange(pool, request, _prepare(node, request, rotated), progress)
+    return _classify(node, request, response)
 
 
-def _prepare(node: _Node, request: Request, key: str) -> WireRequest:
-    headers = {"Holdfast-Routing": "forward", **request.headers}
+async def _exchange(pool: ConnectionPool, request: Request, outgoing: WireRequest, progress: Progress) -> Response:
+    try:
+        return await pool.exchange(outgoing, progress)
+    except BaseException as error:
+        request.uncertain |= bool(progress.address) and not _rejects_certificate(error)
+        raise
+
+
+def _rejects_certificate(error: BaseException) -> bool:
+    """With TLS 1.3, this failure of the handshake arrives after the request was written. The peer does not read it."""
+    return isinstance(error, ssl.SSLError) and bool(_CERTIFICATE_ALERT.search(str(error)))
+
+
+def failure_of(error: OSError, progress: Progress, has_connected: bool) -> Failure:
+    """Describes an attempt without a response. A client that has connected before waits for a refusal to end."""
+    if isinstance(error, _KeySourceError):
+        detail = f"was not called, because the source of the key failed ({error.__cause__!r})"
+        return Failure(detail, misconfigured=not has_connected)
+    if _rejects_certificate(error):
+        detail = f"requires a client certificate that it trusts ({error!r}); pass a context with one as tls="
+        return Failure(detail, misconfigured=True)
+    if progress.address:
+        return Failure(f"did not respond ({error!r})")
+    untrusted = isinstance(error, ssl.SSLCertVerificationError)
+    interrupted = isinstance(error, TimeoutError | ConnectionResetError | ConnectionAbortedError | ssl.SSLEOFError)
+    transient = interrupted or "alert internal error" in str(error)
+    return Failure(f"cannot be reached ({error!r})", misconfigured=untrusted or not (has_connected or transient))
+
+
+def _prepare(node: Node, request: Request, key: str) -> WireRequest:
+    headers = {"Holdfast-Routing": "forward", "Accept-Encoding": "identity", **request.headers}
     if request.uncertain:
         headers.update(request.retry_headers)
     if request.method != "GET":
@@ -302,13 +274,13 @@ def _prepare(node: _Node, request: Request, key: str) -> WireRequest:
     return node.endpoint.request(request.method, request.target, headers, data)
 
 
-def _classify(node: _Node, request: Request, response: Response) -> Response | _Failure:
+def _classify(node: Node, request: Request, response: Response) -> Response | Failure:
     """Returns a result or a failure to retry, and raises a final rejection."""
     status, headers = response.status, response.headers
     from_node = "holdfast-node" in headers
     problem = {"detail": f"status {status} is not from a Holdfast node"}
     if 300 <= status < 400:
-        return _Failure(f"redirects to {headers.get('location')}, but redirects are not followed", misconfigured=True)
+        return Failure(f"redirects to {headers.get('location')}, but redirects are not followed", misconfigured=True)
     if from_node:
         node.name = headers["holdfast-node"]
         request.route.leader = headers.get("holdfast-queue-leader")
@@ -321,17 +293,17 @@ def _classify(node: _Node, request: Request, response: Response) -> Response | _
         return response
     detail = f"responded: {error}"
     if status == 429 and headers.get("retry-after", "").isdecimal() and "idempotency-replayed" not in headers:
-        return _Failure(detail, retry_after=int(headers["retry-after"]), problem=error)
+        return Failure(detail, retry_after=int(headers["retry-after"]), problem=error)
     if status in TRANSIENT or (status >= 500 and not from_node):
         request.uncertain |= status >= 500 and not (status == 503 and from_node)
-        return _Failure(detail, problem=error if from_node else None)
+        return Failure(detail, problem=error if from_node else None)
     if from_node or status in (400, 413, 414, 429, 431):
         raise error
     request.uncertain |= status < 300
-    return _Failure(detail, misconfigured=True)
+    return Failure(detail, misconfigured=True)
 
 
-def _give_up(request: Request, failure: _Failure, misconfigured: bool) -> HoldfastError:
+def _give_up(request: Request, failure: Failure, misconfigured: bool) -> HoldfastError:
     message = f"{request.method} {request.path} failed: {failure.detail}"
     # An unused session expires harmlessly.
     if request.uncertain and request.method != "GET" and request.path != "sessions":

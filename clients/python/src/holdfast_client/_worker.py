@@ -6,8 +6,8 @@ from time import monotonic
 
 from ._callbacks import Callback
 from ._context import FAREWELL_SECONDS, Activity, Context
-from ._delivery import BATCH_MAX, Delivery, Message, VisibilityExtender
-from ._errors import HoldfastError
+from ._delivery import BATCH_MAX, Delivery, Message, VisibilityExtender, settle_all
+from ._errors import HoldfastError, OutcomeUnknownError
 from ._runtime import log, on_private_loop, private_loop, spawn
 from ._tracing import consumer_span
 from ._transport import Lane, Request, Route
@@ -23,6 +23,9 @@ _BUSY_LINGER_SECONDS = 0.01
 """The same, if every handler has a prefetched message to continue with."""
 
 _PREFETCH_MAX = 1000
+
+_REQUESTS_MAX = 4
+"""Beyond this, only full batches are sent, so that a slow cluster gets larger batches instead of more requests."""
 
 
 class Source:
@@ -59,6 +62,7 @@ class AsyncWorker(Activity):
         self._idle_handlers = positive_int("concurrency", concurrency)
         if isinstance(prefetch, bool) or not isinstance(prefetch, int) or not 0 <= prefetch <= _PREFETCH_MAX:
             raise ValueError(f"prefetch must be an integer from 0 to {_PREFETCH_MAX}, but is {prefetch!r}")
+        self._prefetch = prefetch
         self._free = concurrency + prefetch
         self._refill_size = min(self._free / 2, BATCH_MAX)
         self._timeout = seconds_or_unlimited("handler_timeout", timeout)
@@ -74,46 +78,58 @@ class AsyncWorker(Activity):
         self._route = Route()
         self._plain_receive_due = 0.0
         self._linger: asyncio.TimerHandle | None = None
+        self._progress_at = monotonic()
+        self._progress_check: asyncio.TimerHandle | None = None
+        self._stalled = False
 
     @property
     def _receiving(self) -> bool:
         return not (self._stopping or self._process.closing or self._handler.orphaned)
 
+    @property
+    def _room(self) -> int:
+        """How many messages the worker may receive now."""
+        return max(0, self._free - (self._prefetch if self._stalled else 0)) if self._receiving else 0
+
     def _dispatch(self) -> None:
         if self._linger:
             self._linger.cancel()
             self._linger = None
-        if not self._receiving and not self._requests:  # a pending poll would receive the messages again
+        if (self._stalled or not self._receiving) and not self._requests:  # a pending poll would receive them again
             self._release_prefetched()
-        while self._done or (self._free and not self._requests and self._receiving):
+        while (
+            len(self._done) >= BATCH_MAX
+            or (self._done and self._requests < _REQUESTS_MAX)
+            or (self._room and not self._requests)
+        ):
             self._begin_exchange(first=False)
 
     def _begin_exchange(self, first: bool) -> asyncio.Task[None]:
         done, self._done = self._done[:BATCH_MAX], self._done[BATCH_MAX:]
-        count = min(self._free, BATCH_MAX) if self._receiving else 0
+        count = min(self._room, BATCH_MAX)
+        # Only one request waits for messages, so that the others remain available for acknowledgements.
+        wait = 0 if first or self._requests or (done and self._prefetched) else _POLL_SECONDS
         self._free -= count
         self._requests += 1
-        return spawn(self._exchange(done, count, first))
+        return spawn(self._exchange(done, count, wait, first))
 
-    async def _exchange(self, done: list[Delivery], count: int, first: bool) -> None:
-        refill = bool(done and self._prefetched)
+    async def _exchange(self, done: list[Delivery], count: int, wait: float, first: bool) -> None:
         try:
             # A receive within a settlement prefers one shard, and could starve the others.
             if done and (not count or monotonic() >= self._plain_receive_due):
-                await self._send(done, None, 0)
+                await self._send(done, None, 0, persistent=False)
             if count:
                 await self._source.prepare()
-                # Otherwise, each prefetched message could leave a poll behind when the queue is empty.
-                wait = 0 if first or refill else _POLL_SECONDS
                 queue, requested = self._source.path, monotonic()
                 consumer = self._context.consumer_name()
                 receive = {"max": count, "wait": f"{wait}s", "onePerGroup": True, "consumer": consumer}
-                for row in await self._send(done, receive, wait):
+                for row in await self._send(done, receive, wait, persistent=not first):
                     delivery = Delivery(self._context, queue, row, requested)
                     count -= 1
                     self._extender.add(delivery)
                     self._prefetched.append(delivery)
                     self._start_handler()
+                self._watch_progress()
         except Exception as error:
             code = error.code if isinstance(error, HoldfastError) else ""
             if first and code not in ("queue-paused", "too-many-in-flight"):
@@ -122,14 +138,14 @@ class AsyncWorker(Activity):
             if code == "queue-unknown":
                 self._source.on_missing()
             log.warning("cannot receive from %s: %s", self._source.path, error)
-            await asyncio.gather(asyncio.sleep(1), *(delivery.settle("ack") for delivery in done))
+            await asyncio.gather(asyncio.sleep(1), settle_all(self._context, "acks", done))
         finally:
             self._free += count
             self._requests -= 1
             if not (self._prefetched and self._linger):  # otherwise, each response would split the next batch
                 self._dispatch()
 
-    async def _send(self, done: list[Delivery], receive: Json | None, wait: float) -> list[Json]:
+    async def _send(self, done: list[Delivery], receive: Json | None, wait: float, persistent: bool) -> list[Json]:
         """Acknowledges and empties `done`, and returns the received messages."""
         if done:
             action, body = "settle", members(acks=[delivery.receipt for delivery in done])
@@ -138,30 +154,67 @@ class AsyncWorker(Activity):
             action, body = "receive", receive or {}
             self._plain_receive_due = monotonic() + 1
         request = Request("POST", f"{self._source.path}/{action}", body, wait=wait, route=self._route, lane=Lane.POLL)
-        request.headers, request.retry_headers = {"Prefer": "base64, requeue"}, {"Prefer": "base64, requeue, retry"}
-        response = await self._context.json(request)
-        for delivery, result in zip(done, response.get("outcomes") or [], strict=True):
-            if result["outcome"] not in ("done", "already"):
-                self._running.add(delivery)
-                spawn(self._acknowledge_alone(delivery))
+        prefer = "base64, requeue, prefetch" if self._prefetch and receive else "base64, requeue"
+        request.headers, request.retry_headers = {"Prefer": prefer}, {"Prefer": f"{prefer}, retry"}
+        response = await (self._repeat_until_definite(request) if persistent else self._context.json(request))
+        results = zip(done, response.get("outcomes") or [], strict=True)
+        if rest := [delivery for delivery, result in results if result["outcome"] not in ("done", "already")]:
+            self._running.update(rest)
+            spawn(self._acknowledge_again(rest))
         done.clear()
         return response.get("messages") or []
 
-    async def _acknowledge_alone(self, delivery: Delivery) -> None:
-        await delivery.settle("ack")
-        self._running.discard(delivery)
+    async def _repeat_until_definite(self, request: Request) -> Json:
+        """Only the same key returns the messages of a lost response. Otherwise, each would count a failure."""
+        while True:
+            try:
+                return await self._context.json(request)
+            except OutcomeUnknownError as error:
+                if not self._receiving:
+                    raise
+                log.warning("cannot receive from %s: %s", self._source.path, error)
+                await asyncio.sleep(1)
+
+    async def _acknowledge_again(self, deliveries: list[Delivery]) -> None:
+        await settle_all(self._context, "acks", deliveries)
+        self._running.difference_update(deliveries)
+
+    def _watch_progress(self) -> None:
+        """Stops prefetching once no handler has started or ended for a visibility timeout."""
+        if self._progress_check:
+            self._progress_check.cancel()
+        if not self._prefetched or self._stalled or not self._receiving:
+            return
+        if (remaining := self._progress_at + self._prefetched[0].visibility - monotonic()) > 0:
+            self._progress_check = private_loop().call_later(remaining, self._watch_progress)
+        else:
+            log.warning("releasing the prefetched messages of %s, because its handlers are slow", self._source.path)
+            self._stalled = True
+            self._dispatch()
 
     def _start_handler(self) -> None:
         if self._prefetched and self._idle_handlers and self._receiving:
             self._idle_handlers -= 1
+            self._progress_at = monotonic()
             self._running.add(delivery := self._prefetched.popleft())
             spawn(self._process_message(delivery))
 
     async def _process_message(self, delivery: Delivery) -> None:
+        began = monotonic()
+        # A crash counts only against reported deliveries, so that it buries none that merely waited.
+        reported = bool(self._prefetch) and delivery.message.attempt > 1
+        if reported and self._receiving and not delivery.message.cancelled.is_set():
+            await delivery.report_start()
         if not (self._receiving and await delivery.verify() and self._receiving):
             await delivery.settle("release")
         elif await delivery.process(self._handler, self._scope(delivery.message), self._timeout):
-            self._done.append(delivery)
+            if reported:  # the next message could crash the process while this acknowledgement waits for a batch
+                await delivery.settle("ack")
+            else:
+                self._done.append(delivery)
+        self._progress_at = monotonic()
+        # If prefetching resumed between slow jobs, the repeated releases would use up `attemptsMax`.
+        self._stalled &= self._progress_at - began >= delivery.visibility
         self._extender.remove(delivery)
         self._running.discard(delivery)
         self._free += 1
@@ -186,31 +239,39 @@ class AsyncWorker(Activity):
     async def _release(self, batch: list[Delivery]) -> None:
         for delivery in batch:
             self._extender.remove(delivery)
-        body = {"releases": [{"receipt": delivery.receipt} for delivery in batch]}
-        request = Request("POST", f"{self._source.path}/settle", body, lane=Lane.FOLLOW_UP, outlives_client=True)
         try:
-            results = zip(batch, (await self._context.json(request))["outcomes"], strict=True)
-            rest = [delivery for delivery, result in results if result["outcome"] in ("unavailable", "unknown")]
-            await asyncio.gather(*(delivery.settle("release") for delivery in rest))
-        except HoldfastError as error:
-            log.warning("cannot release %d messages of %s: %s", len(batch), self._source.path, error)
+            await settle_all(self._context, "releases", batch)
         finally:
+            self._free += len(batch)
             self._requests -= 1
             self._dispatch()
 
+    @property
+    def _busy(self) -> bool:
+        return bool(self._running or self._requests or self._done)
+
     async def _stop(self) -> None:
+        self._watch_progress()
         self._dispatch()
-        await self._drain(0)
+        farewell_end = await self._drain()
         self._release_prefetched()
         for delivery in self._running:
             delivery.cancel("the time to close has run out")
-        await self._drain(FAREWELL_SECONDS)
-        self._extender.close()
-        await self._source.dispose()
-
-    async def _drain(self, grace: float) -> None:
-        while (self._running or self._requests or self._done) and self._time_to_stop() + grace > 0:
+        while self._busy and monotonic() < farewell_end:
             await asyncio.sleep(0.01)
+        self._extender.close()
+        await asyncio.wait([spawn(self._source.dispose())], timeout=min(FAREWELL_SECONDS, farewell_end - monotonic()))
+
+    async def _drain(self) -> float:
+        """Waits for the work until the timeout of closing, and returns until when its last requests may continue."""
+        handled_at = monotonic()
+        while self._busy and self._time_to_stop() > 0:
+            if any(delivery.handling for delivery in self._running):
+                handled_at = monotonic()
+            else:
+                self._begin_stop()  # an unlimited wait is for handlers, and not for a silent cluster
+            await asyncio.sleep(0.01)
+        return max(self._stop_deadline, handled_at + FAREWELL_SECONDS)
 
 
 @on_private_loop

@@ -8,7 +8,8 @@ from multiprocessing import get_context
 
 from holdfast_client import UnavailableError
 from holdfast_client._config import Config
-from holdfast_client._transport import HeartbeatChannel, Request, Transport
+from holdfast_client._heartbeat import HeartbeatChannel
+from holdfast_client._transport import Request, Transport
 
 _, pem, mode = sys.argv[1:]
 
@@ -30,12 +31,12 @@ tls = ssl.create_default_context(cafile=pem)
 if mode == "late-patch":
     import_module("gevent.monkey").patch_all(os=False, signal=False, subprocess=False)
 
-for host in ("127.0.0.1", "localhost"):
+for host, timeout in (("127.0.0.1", 120), ("localhost", 5)):
     config = Config(f"https://{host}:{server.server_port}", {"tls": tls, "request_timeout": 120})
     channel = HeartbeatChannel(Transport(config))
     try:
         for text in ("x" * 100_000, "close", "reconnected"):
-            assert channel.send(Request("POST", "echo", {"text": text}), 120) == {"text": text}
+            assert channel.send(Request("POST", "echo", {"text": text}), 120, timeout).body == {"text": text}
         print(host, "responded")
     except UnavailableError as error:
         print(error)
