@@ -1,10 +1,14 @@
 import { now, until } from "./waiting.js";
 
-const CLOSE_MILLIS = 10_000;
+export const CLOSE_MILLIS = 10_000;
 
 /** When a close stops waiting. The first call of `close` sets it, and a later one can limit an unlimited wait. */
 export class CloseDeadline {
   #end: number | undefined;
+
+  get end(): number {
+    return this.#end ?? Infinity;
+  }
 
   limit(timeout: number | undefined): void {
     this.#end ??= now() + (timeout ?? CLOSE_MILLIS);
@@ -12,7 +16,7 @@ export class CloseDeadline {
   }
 
   until(condition: () => boolean): Promise<void> {
-    return until(() => condition() || now() >= (this.#end ?? Infinity), Infinity);
+    return until(() => condition() || now() >= this.end, Infinity);
   }
 
   /** Stops waiting for the work at the deadline. The work continues. */

@@ -1,13 +1,18 @@
+import dns, { type LookupAddress } from "node:dns";
 import { readFileSync } from "node:fs";
 import * as http from "node:http";
 import * as https from "node:https";
+import type { LookupFunction, Socket } from "node:net";
 import * as tls from "node:tls";
+import { decompress } from "./compression.js";
 import type { Config } from "./config.js";
 import { Content } from "./content.js";
-import { onAbort } from "./waiting.js";
+import { ignore, now, onAbort } from "./waiting.js";
 
 /** A node closes an idle connection after 60 seconds. */
-const POOL = { keepAlive: true, timeout: 30_000 };
+const POOL = { keepAlive: true, timeout: 30_000, ALPNProtocols: ["http/1.1"] };
+/** A proxy that does not announce its idle timeout could otherwise close a connection as it is reused. */
+const UNANNOUNCED_IDLE_MILLIS = 4000;
 
 export interface HttpRequest {
   method: string;
@@ -22,54 +27,139 @@ export interface HttpResponse {
   content: Content;
 }
 
-/** Makes HTTP exchanges on private connections. Frameworks replace the global `fetch`, some with one that caches. */
-export class Connections {
-  readonly #fetch: Config["fetch"];
-  readonly #plain = new http.Agent(POOL);
-  readonly #secure: https.Agent;
+/** How far an attempt has got. */
+export interface Progress {
+  /** The IP address that has accepted its connection. */
+  address?: string | undefined;
+  /** Whether the request can have left this process. */
+  sent?: boolean;
+}
+
+/** Makes the exchanges with one URL. */
+export interface Connections {
+  readonly url: string;
+  /** @param heartbeat whether to use the connections that stay open between keepalives and extensions */
+  exchange(target: string, request: HttpRequest, progress: Progress, heartbeat: boolean): Promise<HttpResponse>;
+  /** Closes the idle connections, which have probably failed too, and makes new ones try that address last. */
+  avoid(progress: Progress): void;
+  /** Closes all connections. A later exchange uses one of its own. */
+  close(): void;
+}
+
+/** Returns the ways to reach each URL, in the order of preference. */
+export function connectionsOf({ fetch, urls, warn }: Config): Connections[][] {
+  if (fetch) return urls.map((url) => [throughFetch(url, fetch)]);
+  const direct = { secureContext: urls.some(isSecure) ? trustedAuthorities(warn) : undefined };
+  const ways = usesEnvironmentProxy() ? [{ ...direct, proxyEnv: process.env }, direct] : [direct];
+  return urls.map((url) => ways.map((options) => new OwnConnections(url, options)));
+}
+
+function usesEnvironmentProxy(): boolean {
+  const { allowedNodeEnvironmentFlags, env, execArgv } = process;
+  const flags = [...execArgv, ...(env.NODE_OPTIONS ?? "").split(" ")];
+  const flag = "--use-env-proxy";
+  return allowedNodeEnvironmentFlags.has(flag) && (env.NODE_USE_ENV_PROXY === "1" || flags.includes(flag));
+}
+
+function throughFetch(url: string, fetch: NonNullable<Config["fetch"]>): Connections {
+  return {
+    url,
+    async exchange(target, request, progress) {
+      progress.sent = true;
+      const init = { ...request, headers: new Headers(request.headers), redirect: "manual" } as const;
+      const response = await fetch(url + target, init);
+      const data = Buffer.from(await response.arrayBuffer());
+      return responseOf(response.status, (name) => response.headers.get(name) ?? undefined, data);
+    },
+    avoid() {},
+    close() {},
+  };
+}
+
+/** Does not use the global `fetch`, because frameworks replace it, some with one that caches. */
+class OwnConnections implements Connections {
+  readonly #calls: http.Agent;
+  readonly #heartbeats: http.Agent;
+  #failures = new Map<string, number>();
   #closed = false;
 
-  constructor({ fetch, urls, warn }: Config) {
-    this.#fetch = fetch;
-    const secureContext = !fetch && urls.some(isSecure) ? trustedAuthorities(warn) : undefined;
-    this.#secure = new https.Agent({ ...POOL, secureContext });
+  constructor(
+    readonly url: string,
+    options: https.AgentOptions,
+  ) {
+    const { Agent } = isSecure(url) ? https : http;
+    this.#calls = new Agent({ ...POOL, ...options, lookup: this.#lookup });
+    this.#heartbeats = new Agent({ ...POOL, ...options, lookup: this.#lookup });
   }
 
-  async exchange(url: string, request: HttpRequest): Promise<HttpResponse> {
-    request.signal.throwIfAborted();
-    if (!this.#fetch) return this.#request(url, request);
-    const response = await this.#fetch(url, { ...request, headers: new Headers(request.headers), redirect: "manual" });
-    const data = Buffer.from(await response.arrayBuffer());
-    return responseOf(response.status, (name) => response.headers.get(name) ?? undefined, data);
+  readonly #lookup: LookupFunction = (name, options, done) => {
+    dns.lookup(name, options, (error, found: string | LookupAddress[], family) => {
+      if (error || typeof found === "string") return done(error, found, family);
+      const failedAt = ({ address }: LookupAddress) => this.#failures.get(address) ?? 0;
+      this.#failures = new Map(found.map((each) => [each.address, failedAt(each)]));
+      done(
+        null,
+        found.toSorted((a, b) => failedAt(a) - failedAt(b)),
+      );
+    });
+  };
+
+  async exchange(target: string, request: HttpRequest, progress: Progress, heartbeat: boolean): Promise<HttpResponse> {
+    const { method, headers, body, signal } = request;
+    const agent = heartbeat ? this.#heartbeats : this.#calls;
+    const outgoing = (isSecure(this.url) ? https : http).request(this.url + target, { method, headers, agent });
+    outgoing.setHeader("Accept-Encoding", "identity");
+    if (this.#closed) outgoing.setHeader("Connection", "close");
+    outgoing.on("socket", (socket) => track(socket, progress));
+    const chunks: Buffer[] = [];
+    let removeListener = ignore;
+    const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
+      outgoing.on("error", reject).on("response", (incoming) => {
+        const { socket } = incoming;
+        if (!heartbeat && !incoming.headers["keep-alive"])
+          socket.once("free", () => socket.setTimeout(UNANNOUNCED_IDLE_MILLIS));
+        incoming.on("error", reject).on("data", (chunk) => chunks.push(chunk));
+        incoming.on("end", () => resolve(incoming));
+      });
+      outgoing.end(body);
+      removeListener = onAbort(signal, () => {
+        reject(signal.reason);
+        outgoing.destroy();
+      });
+    }).finally(() => removeListener());
+    const header = (name: string) => response.headers[name.toLowerCase()]?.toString();
+    return responseOf(
+      response.statusCode ?? 0,
+      header,
+      owned(decompress(Buffer.concat(chunks), header("Content-Encoding"))),
+    );
   }
 
-  /** Closes all connections. A later exchange uses one of its own. */
+  avoid({ address }: Progress): void {
+    if (address) this.#failures.set(address, now());
+    for (const agent of [this.#calls, this.#heartbeats]) {
+      for (const socket of Object.values(agent.freeSockets).flat()) socket?.destroy();
+    }
+  }
+
   close(): void {
     this.#closed = true;
-    this.#plain.destroy();
-    this.#secure.destroy();
+    this.#calls.destroy();
+    this.#heartbeats.destroy();
   }
+}
 
-  #request(url: string, { method, headers, body, signal }: HttpRequest): Promise<HttpResponse> {
-    return new Promise((resolve, reject) => {
-      const request = isSecure(url)
-        ? https.request(url, { method, headers, agent: this.#secure })
-        : http.request(url, { method, headers, agent: this.#plain });
-      if (this.#closed) request.setHeader("Connection", "close");
-      const removeListener = onAbort(signal, () => {
-        reject(signal.reason);
-        request.destroy();
-      });
-      request.on("close", removeListener).on("error", reject);
-      request.on("response", (response) => {
-        const chunks: Buffer[] = [];
-        const header = (name: string) => response.headers[name.toLowerCase()]?.toString();
-        response.on("error", reject).on("data", (chunk) => chunks.push(chunk));
-        response.on("end", () => resolve(responseOf(response.statusCode ?? 0, header, join(chunks))));
-      });
-      request.end(body);
-    });
-  }
+/** Node keeps a request back until its socket is connected, and has completed any TLS handshake. */
+function track(socket: Socket, progress: Progress): void {
+  const onConnected = () => {
+    progress.address = socket.remoteAddress;
+  };
+  const onReady = () => {
+    onConnected();
+    progress.sent = true;
+  };
+  if (!socket.connecting) onReady();
+  else socket.once("connect", onConnected).once(socket instanceof tls.TLSSocket ? "secureConnect" : "connect", onReady);
 }
 
 function isSecure(url: string): boolean {
@@ -81,8 +171,8 @@ function responseOf(status: number, header: HttpResponse["header"], data: Uint8A
 }
 
 /** The result has its own `buffer`, which applications may view as another typed array. */
-function join(chunks: Buffer[]): Buffer {
-  return Buffer.from(new Uint8Array(Buffer.concat(chunks)).buffer);
+function owned(data: Buffer): Buffer {
+  return Buffer.from(new Uint8Array(data).buffer);
 }
 
 /** Adds the file `HOLDFAST_CA` to the authorities that Node trusts. */

@@ -66,6 +66,7 @@ export class Delivery {
   readonly #work = new AbortController();
   readonly visibility: Visibility;
   #state: "active" | "cancelled" | "timedOut" | "handled" = "active";
+  #handling = false;
 
   /** @param requested when the receive was first sent */
   constructor(
@@ -80,10 +81,19 @@ export class Delivery {
     this.visibility = new Visibility(context.transport, this.#path(), row.visibilityMillis, requested, onLoss);
   }
 
-  /** Returns true if the message is to be acknowledged, and otherwise settles it. */
-  async process(handler: Handler, timeout: number, stopping: AbortSignal): Promise<boolean> {
+  /** Whether its handler is running. */
+  get handling(): boolean {
+    return this.#handling;
+  }
+
+  /**
+   * Returns true if the message is to be acknowledged, and otherwise settles it.
+   *
+   * @param reported whether a node must learn of the start before the handler is called
+   */
+  async process(handler: Handler, timeout: number, stopping: AbortSignal, reported: boolean): Promise<boolean> {
     if (!stopping.aborted && this.#state === "active") {
-      await this.visibility.start();
+      await (reported ? this.visibility.reportStart(this.context.config.timeout) : this.visibility.start());
       await nextTurn();
       this.visibility.check();
     }
@@ -103,6 +113,7 @@ export class Delivery {
   cancel(why: string, reason: unknown, state: "cancelled" | "timedOut" = "cancelled"): void {
     if (this.#state !== "active") return;
     this.#state = state;
+    if (!this.#handling) this.visibility.stop();
     this.#warn(`${why}, so its handler is cancelled`, reason);
     this.#work.abort(reason);
   }
@@ -119,6 +130,7 @@ export class Delivery {
       this.visibility.stop();
       this.cancel("has exceeded handlerTimeout", limit?.signal.reason, "timedOut");
     });
+    this.#handling = true;
     try {
       const message = new Message(this.row, this.#work, this.context.config.codec);
       const queueName = decodeURIComponent(this.queue.slice("queues/".length));
@@ -127,6 +139,7 @@ export class Delivery {
     } catch (error) {
       return { error };
     } finally {
+      this.#handling = false;
       limit?.dispose();
     }
   }

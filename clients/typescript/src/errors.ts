@@ -49,8 +49,8 @@ export class ConfigurationError extends UnavailableError {}
 
 /** A change got no definite response, and may have taken effect. */
 export class OutcomeUnknownError extends HoldfastError {
-  constructor(message: string) {
-    super(`${message}; it may have taken effect, so check the state`, "outcome-unknown");
+  constructor(message: string, options?: ErrorOptions) {
+    super(`${message}; it may have taken effect, so check the state`, "outcome-unknown", {}, options);
   }
 }
 

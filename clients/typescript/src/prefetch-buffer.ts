@@ -1,15 +1,12 @@
 import { clearTimeout, setTimeout } from "node:timers";
 import type { Context } from "./context.js";
-import { BATCH_MAX, type Delivery } from "./delivery.js";
+import type { Delivery } from "./delivery.js";
 import { hasCode } from "./errors.js";
+import { batches, type Settled } from "./settlement.js";
 import type { Request } from "./transport.js";
 import { renewal } from "./turns.js";
 import { members } from "./values.js";
 import { now, RETRY_MILLIS } from "./waiting.js";
-
-interface Settled {
-  outcomes: { outcome: string }[];
-}
 
 /**
  * Holds the deliveries that wait for a handler, and extends them in batches. If that fails, a delivery makes its own
@@ -37,21 +34,13 @@ export class PrefetchBuffer {
     return this.#deliveries.shift();
   }
 
-  /** Returns all messages to their queue, without counting a failure. */
-  async release(): Promise<void> {
-    await Promise.all(batches(this.#deliveries.splice(0)).map(([queue, batch]) => this.#release(queue, batch)));
+  /** Returns the visibility timeout of the next message, if there is one. */
+  get visibilityMillis(): number | undefined {
+    return this.#deliveries[0]?.row.visibilityMillis;
   }
 
-  async #release(queue: string, batch: Delivery[]): Promise<void> {
-    const body = { releases: batch.map(({ row }) => ({ receipt: row.receipt })) };
-    const request: Request = { method: "POST", path: `${queue}/settle`, body, lane: "completion", afterClose: true };
-    try {
-      const { outcomes } = await this.context.transport.json<Settled>(request);
-      const rest = batch.filter((_, index) => ["unavailable", "unknown"].includes(outcomes[index]?.outcome ?? ""));
-      await Promise.all(rest.map((delivery) => delivery.settle("release")));
-    } catch (error) {
-      this.context.config.warn(`cannot release ${batch.length} messages of ${queue}`, error);
-    }
+  takeAll(): Delivery[] {
+    return this.#deliveries.splice(0);
   }
 
   #extendWithin(time: number): void {
@@ -79,29 +68,18 @@ export class PrefetchBuffer {
     const body = { extends: rows.map((row) => members({ receipt: row.receipt, visibility: row.visibilityMillis })) };
     const timeout = Math.min(...rows.map((row) => row.visibilityMillis));
     const request: Request = { method: "POST", path: `${queue}/settle`, body, timeout, lane: "renewal" };
-    const sent = now();
+    request.heartbeat = timeout / 15;
     let queueLost = false;
     const response = await renewal(this.context.transport.json<Settled>(request)).catch((error) => {
       queueLost = hasCode(error, "queue-unknown");
       this.context.config.warn(`cannot keep the prefetched messages of ${queue} hidden`, error);
     });
     for (const [index, delivery] of batch.entries()) {
-      const outcome = response?.outcomes[index]?.outcome;
-      if (outcome === "done") delivery.visibility.confirm(sent);
+      const outcome = response?.outcomes?.[index]?.outcome;
+      if (outcome === "done") delivery.visibility.confirm(request.sent ?? 0);
       if (outcome !== "stale" && !queueLost) this.#exempt.delete(delivery);
       else if (this.#deliveries.includes(delivery)) delivery.skip();
     }
     this.#extendWithin(Math.max(RETRY_MILLIS, timeout / 10));
   }
-}
-
-/** After a subscription was renewed, its deliveries belong to several queues. */
-function batches(deliveries: Delivery[]): [queue: string, batch: Delivery[]][] {
-  const result: [string, Delivery[]][] = [];
-  for (const delivery of deliveries) {
-    const [queue, batch = []] = result.at(-1) ?? [];
-    if (queue === delivery.queue && batch.length < BATCH_MAX) batch.push(delivery);
-    else result.push([delivery.queue, [delivery]]);
-  }
-  return result;
 }

@@ -97,11 +97,16 @@ export class Session {
       const due = this.#confirmed + Math.min(this.#ttl / 3, 60_000) - now();
       await pause(Math.min(Math.max(due, RETRY_MILLIS), this.#remaining()), this.ended);
       if (!this.isAlive()) return;
-      const sent = now();
+      const request: Request = {
+        method: "POST",
+        path: `sessions/${this.id}/keepalive`,
+        timeout: this.#remaining(),
+        heartbeat: this.#ttl / 30,
+        lane: "unlimited",
+      };
       try {
-        const path = `sessions/${this.id}/keepalive`;
-        await renewal(this.send({ method: "POST", path, timeout: this.#remaining(), lane: "unlimited" }));
-        if (this.isAlive()) this.#confirmed = sent;
+        await renewal(this.send(request, this.ended));
+        if (this.isAlive()) this.#confirmed = request.sent ?? this.#confirmed;
       } catch (error) {
         if (this.isAlive()) warn("a keepalive failed", error);
       }

@@ -1,13 +1,13 @@
 import { randomBytes } from "node:crypto";
 import { type Callbacks, requireFunction } from "./callbacks.js";
 import type { Content } from "./content.js";
-import { type Context, FAREWELL_MILLIS } from "./context.js";
+import type { Context } from "./context.js";
 import type { Handler } from "./delivery.js";
 import { Destination, type SendOptions } from "./destination.js";
 import { UnavailableError } from "./errors.js";
 import type { Session } from "./session.js";
 import { requireOptions, segment } from "./values.js";
-import { atMost, ignore } from "./waiting.js";
+import { ignore } from "./waiting.js";
 import { type Source, Worker, type WorkerOptions } from "./worker.js";
 
 export interface PublishOptions extends SendOptions {
@@ -88,7 +88,6 @@ class TemporaryQueue implements Source {
   }
 
   async dispose(): Promise<void> {
-    if (this.#session)
-      await atMost(FAREWELL_MILLIS, this.#session.deliver({ method: "DELETE", path: this.path }).catch(ignore));
+    await this.#session?.deliver({ method: "DELETE", path: this.path }).catch(ignore);
   }
 }

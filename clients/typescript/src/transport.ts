@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { validateHeaderValue } from "node:http";
 import { Admission } from "./admission.js";
 import type { Config } from "./config.js";
-import { Connections, type HttpResponse } from "./connections.js";
+import { type Connections, connectionsOf, type HttpResponse, type Progress } from "./connections.js";
 import { Content } from "./content.js";
 import {
   ClosedError,
@@ -13,16 +13,16 @@ import {
   type Problem,
   UnavailableError,
 } from "./errors.js";
-import { abortable, now, pause, ResponseScope } from "./waiting.js";
+import { explain, type Failure, failureOf } from "./failures.js";
+import { abortable, ignore, now, pause, RETRY_MILLIS, ResponseScope } from "./waiting.js";
 
 export const TRANSIENT = [408, 500, 502, 503, 504];
 const LANE_REQUESTS_MAX = 32;
 /** No node accepts more. It would close the connection before its rejection could be read. */
 const BODY_BYTES_MAX = 4 * 1024 * 1024;
 const AVOID_MILLIS = 60_000;
-const NOT_CONNECTED = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT|bad port)$/;
-const UNTRUSTED = /CERT|UNABLE_TO_|INVALID_CA/;
-const NO_TLS = /EPROTO|WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG/;
+/** How many attempts of a heartbeat can be unanswered at once. */
+const HEARTBEAT_ATTEMPTS_MAX = 15;
 
 /** Remembers the node that serves a queue without a further hop. */
 export interface Route {
@@ -53,8 +53,10 @@ export interface Request {
   lane?: Lane;
   /** Whether a closed client still sends it, for a handler that is still running. */
   afterClose?: boolean;
-  key?: string;
-  /** When the first attempt began. */
+  /** For a keepalive or an extension, the time without a response after which a further attempt starts. */
+  heartbeat?: number;
+  key?: string | undefined;
+  /** When the first attempt began, or the one that confirmed a heartbeat. */
   sent?: number;
   /** Whether a failed attempt may have taken effect. */
   uncertain?: boolean;
@@ -66,16 +68,9 @@ export interface Reply extends HttpResponse {
 }
 
 interface Node {
-  url: string;
+  connections: Connections;
   name?: string;
   failedAt: number;
-}
-
-interface Failure {
-  detail: string;
-  misconfigured?: boolean;
-  retryAfter?: number;
-  cause?: HoldfastError;
 }
 
 /** A result, a final rejection, or a failure to retry. */
@@ -94,13 +89,11 @@ interface Call {
 export class Transport {
   readonly #config: Config;
   readonly #nodes: Node[];
-  readonly #connections: Connections;
   readonly #lanes: Record<Lane, Admission>;
   readonly #open = new AbortController();
 
   constructor(config: Config) {
     this.#config = config;
-    this.#connections = new Connections(config);
     this.#lanes = {
       ordinary: new Admission(config.requestsMax),
       acquisition: new Admission(LANE_REQUESTS_MAX),
@@ -111,7 +104,10 @@ export class Transport {
       unlimited: new Admission(Infinity),
     };
     // The random part spreads the clients over the nodes.
-    this.#nodes = config.urls.map((url) => ({ url, failedAt: -AVOID_MILLIS - Math.random() }));
+    this.#nodes = connectionsOf(config).flatMap((ways) => {
+      const failedAt = -AVOID_MILLIS - Math.random();
+      return ways.map((connections) => ({ connections, failedAt }));
+    });
   }
 
   async json<T>(request: Request, signal?: AbortSignal): Promise<T> {
@@ -123,7 +119,8 @@ export class Transport {
     encodeBody(request);
     const lane = this.#lanes[request.lane ?? "ordinary"];
     const timeout = Math.min(request.timeout ?? Infinity, this.#config.timeout);
-    const closed = request.afterClose ? undefined : this.#open.signal;
+    // Closing aborts even these requests, or a silent cluster would keep the process alive.
+    const closed = request.afterClose && this.#open.signal.aborted ? undefined : this.#open.signal;
     const call: Call = { request, timeout, deadline: now() + timeout + (request.wait ?? 0), signal, closed };
     let failure: Failure = { detail: "the requests ahead of it got no response" };
     let admitted = false;
@@ -133,7 +130,7 @@ export class Transport {
         admitted = true;
         throwIfEnded(call);
         if (!hasTime(call)) throw giveUp(request, failure);
-        const outcome = await this.#tryNodes(call);
+        const outcome = await (request.heartbeat ? this.#overlap(call, request.heartbeat) : this.#tryNodes(call));
         if (!("detail" in outcome)) {
           lane.progressAt = now();
           if (outcome instanceof HoldfastError) throw outcome;
@@ -156,7 +153,7 @@ export class Transport {
 
   close(): void {
     this.#open.abort();
-    this.#connections.close();
+    for (const node of this.#nodes) node.connections.close();
   }
 
   /** Makes at most one attempt at each node. */
@@ -168,16 +165,58 @@ export class Transport {
     for (const node of this.#order(request.route)) {
       // A frozen node accepts connections, so an attempt must leave time for the others.
       const scope = new ResponseScope(Math.min(timeout / 3, deadline - now()) + (request.wait ?? 0), signal, closed);
-      const outcome = await this.#attempt(node, request, scope.signal).finally(() => scope.dispose());
+      const progress: Progress = {};
+      const outcome = await this.#attempt(node, request, progress, scope.signal).finally(() => scope.dispose());
       if (!("detail" in outcome)) return outcome;
       throwIfEnded(call);
-      failure = { ...outcome, detail: `${node.url} ${outcome.detail}` };
+      failure = { ...outcome, detail: `${node.connections.url} ${outcome.detail}` };
       if (outcome.retryAfter) return failure;
       if (outcome.misconfigured) misconfigured++;
       node.failedAt = now();
+      node.connections.avoid(progress);
       if (!hasTime(call)) break;
     }
     return { ...failure, misconfigured: misconfigured === this.#nodes.length };
+  }
+
+  /**
+   * Starts a further attempt after each interval without a response. A balancer can choose a frozen node many times in
+   * a row, so there must be many attempts. The earlier ones continue, because a slow cluster would confirm none that is
+   * short.
+   */
+  async #overlap(call: Call, heartbeat: number): Promise<Outcome> {
+    const { request, timeout, deadline, signal, closed } = call;
+    const interval = Math.max(Math.min(heartbeat, this.#config.timeout / 3), timeout / HEARTBEAT_ATTEMPTS_MAX);
+    const round = new ResponseScope(deadline - now(), signal, closed);
+    let result: Promise<Outcome> | Failure = { detail: "no node responded in time" };
+    const attempt = async (node: Node, earlier: Node[], progress: Progress) => {
+      const sent = now();
+      // With a common key, a replayed response would confirm a later time than that of its effect.
+      const pending = this.#attempt(node, { ...request, key: undefined }, progress, round.signal);
+      const outcome = await pending.catch(ignore);
+      if (round.signal.aborted) return;
+      if (outcome && "detail" in outcome && !outcome.retryAfter) {
+        result = { ...outcome, detail: `${node.connections.url} ${outcome.detail}`, misconfigured: false };
+        node.failedAt = now();
+        return pause(RETRY_MILLIS, round.signal);
+      }
+      for (const overtaken of earlier) if (overtaken !== node) overtaken.failedAt = now();
+      request.sent = sent;
+      result = pending;
+      round.abort();
+    };
+    const nodes = this.#order(request.route);
+    for (let index = 0; !round.signal.aborted; index++) {
+      const node = nodes[index % nodes.length] as Node;
+      const progress: Progress = {};
+      const turn = new ResponseScope(interval, round.signal);
+      await Promise.race([attempt(node, nodes.slice(0, index), progress), pause(Infinity, turn.signal)]);
+      turn.dispose();
+      if (!round.signal.aborted) node.connections.avoid(progress);
+    }
+    round.dispose();
+    if (!(result instanceof Promise)) throwIfEnded(call);
+    return result;
   }
 
   /** Prefers the route's leader, or else a node that may turn out to be it. */
@@ -190,41 +229,36 @@ export class Transport {
     return this.#nodes.toSorted((a, b) => rank(a) - rank(b) || a.failedAt - b.failedAt);
   }
 
-  async #attempt(node: Node, request: Request, signal: AbortSignal): Promise<Outcome> {
+  async #attempt(node: Node, request: Request, progress: Progress, signal: AbortSignal): Promise<Outcome> {
     const headers = headersOf(request);
-    const url = `${node.url}/api/v1/${targetOf(request)}`;
     const body = request.body instanceof Content ? request.body.data : null;
-    let sent = false;
-    const exchange = (key: string) => {
+    let key: string | undefined;
+    const exchange = () => {
+      signal.throwIfAborted();
       if (key) headers.Authorization = `Bearer ${key}`;
-      sent = true;
-      return this.#connections.exchange(url, { method: request.method, headers, body, signal });
+      const outgoing = { method: request.method, headers, body, signal };
+      return node.connections.exchange(`/api/v1/${targetOf(request)}`, outgoing, progress, !!request.heartbeat);
     };
     let reply: Reply;
     try {
-      const key = await abortable(this.#config.key(), signal);
-      reply = await exchange(key);
-      const rotated = reply.status === 401 ? await abortable(this.#config.key(), signal) : key;
-      if (rotated !== key) reply = await exchange(rotated);
-    } catch (error) {
-      const cause = ((error as Error | undefined)?.cause || error) as NodeJS.ErrnoException | undefined;
-      const code = typeof cause?.code === "string" ? cause.code : String(cause?.message);
-      const reason = cause?.message || code;
-      const misconfigured = this.#nodes.every(({ name }) => name === undefined);
-      if (!sent)
-        return { detail: `was not contacted, because the source of the key failed (${reason})`, misconfigured };
-      if (NO_TLS.test(code)) return { detail: `failed the TLS handshake (${reason.trim()})`, misconfigured: true };
-      if (UNTRUSTED.test(code)) {
-        const variable = this.#config.fetch ? "NODE_EXTRA_CA_CERTS" : "HOLDFAST_CA";
-        return {
-          detail: `cannot be trusted (${reason}); ${variable} can name its authority's file`,
-          misconfigured: true,
-        };
+      key = await abortable(this.#config.key(), signal);
+      reply = await exchange();
+      if (reply.status === 401) {
+        const rejected = key;
+        progress.sent = false;
+        key = undefined;
+        key = await abortable(this.#config.key(), signal);
+        if (key !== rejected) reply = await exchange();
       }
-      if (NOT_CONNECTED.test(code) || cause?.syscall === "connect")
-        return { detail: `cannot be reached (${reason})`, misconfigured };
-      request.uncertain = true;
-      return { detail: `did not respond (${reason})` };
+    } catch (error) {
+      const hasConnected = this.#nodes.some(({ name }) => name !== undefined);
+      if (key === undefined) {
+        const detail = `was not contacted, because the source of the key failed (${explain(error).reason})`;
+        return { detail, error, misconfigured: !hasConnected };
+      }
+      const { uncertain = false, ...failure } = failureOf(error, progress, hasConnected, !!this.#config.fetch);
+      request.uncertain ||= uncertain;
+      return failure;
     }
     return classify(node, request, reply);
   }
@@ -301,11 +335,12 @@ function classify(node: Node, request: Request, reply: Reply): Outcome {
   return { detail, misconfigured: true };
 }
 
-function giveUp({ method, path, uncertain }: Request, { detail, misconfigured, cause }: Failure): Error {
+function giveUp({ method, path, uncertain }: Request, { detail, misconfigured, cause, error }: Failure): Error {
   const message = `${method} ${path} failed: ${detail}`;
+  const options = cause || error ? { cause: cause ?? error } : undefined;
   // An unused session expires harmlessly.
-  if (uncertain && method !== "GET" && path !== "sessions") return new OutcomeUnknownError(message);
-  if (misconfigured) return new ConfigurationError(`${message}; check the addresses and certificates`);
+  if (uncertain && method !== "GET" && path !== "sessions") return new OutcomeUnknownError(message, options);
+  if (misconfigured) return new ConfigurationError(`${message}; check the addresses and certificates`, options);
   // A problem such as a full queue names its own remedy.
   if (cause && !["no-leader", "outcome-unknown"].includes(cause.code)) return new UnavailableError(message, { cause });
   return new UnavailableError(`${message}; check that a majority of the nodes is running`, cause && { cause });

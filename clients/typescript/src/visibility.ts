@@ -31,6 +31,11 @@ export class Visibility {
     else await this.#extend(Math.max(this.timeout, FIRST_EXTENSION_MILLIS));
   }
 
+  /** Like `start`, but always extends, so that the expiry of this prefetched delivery counts as a failure. */
+  reportStart(limit: number): Promise<void> {
+    return this.#extend(limit, { Prefer: "start" });
+  }
+
   /** Reads the clock, because the event loop may have been blocked. */
   check(): void {
     if (this.#remaining() <= 0) this.#lose();
@@ -62,7 +67,7 @@ export class Visibility {
     this.#timer = setTimeout(() => void this.#extend(this.#remaining()), Math.max(1, this.untilDue())).unref();
   }
 
-  async #extend(limit: number, overdue = false): Promise<void> {
+  async #extend(limit: number, headers = {}, overdue = false): Promise<void> {
     const scope = new ResponseScope(limit);
     this.#extension = scope;
     let failure: unknown;
@@ -72,7 +77,9 @@ export class Visibility {
           method: "PATCH",
           path: this.receiptPath,
           body: members({ visibility: this.timeout }),
+          headers,
           timeout: Math.max(this.timeout, limit),
+          heartbeat: this.timeout / 15,
           lane: "renewal",
           afterClose: true,
         };
@@ -88,7 +95,7 @@ export class Visibility {
       }
       this.#lose(failure);
       // The message may still be hidden, and should remain so until the cancelled handler has ended.
-      if (!overdue && !this.#stopped && !hasCode(failure, "stale-receipt")) void this.#extend(this.timeout, true);
+      if (!overdue && !this.#stopped && !hasCode(failure, "stale-receipt")) void this.#extend(this.timeout, {}, true);
     } finally {
       scope.dispose();
     }

@@ -1,21 +1,24 @@
 import { clearTimeout, setTimeout } from "node:timers";
 import { inspect } from "node:util";
 import { type Callbacks, requireFunction } from "./callbacks.js";
-import type { CloseDeadline } from "./close-deadline.js";
+import { CLOSE_MILLIS, type CloseDeadline } from "./close-deadline.js";
 import { Activity, type Context, FAREWELL_MILLIS } from "./context.js";
 import { BATCH_MAX, Delivery, type Handler, type MessageRow } from "./delivery.js";
-import { hasCode } from "./errors.js";
+import { hasCode, OutcomeUnknownError } from "./errors.js";
 import { PrefetchBuffer } from "./prefetch-buffer.js";
-import type { Route } from "./transport.js";
+import { type Settled, settleAll } from "./settlement.js";
+import type { Request, Route } from "./transport.js";
 import { isTurnUsedUp, renewal } from "./turns.js";
 import { type Duration, known, positiveInteger, timeLimit } from "./values.js";
-import { now, pause, until } from "./waiting.js";
+import { atMost, now, pause, until } from "./waiting.js";
 
 const PREFETCH_MAX = 1000;
 /** Short enough to wait out on closing. An aborted poll could hide messages until their visibility timeout. */
 const POLL_MILLIS = 2000;
 /** How long an acknowledgement waits for those of other running handlers. */
 const LINGER_MILLIS = 2;
+/** Beyond this, only full batches are sent, so that a slow cluster gets larger batches instead of more requests. */
+const REQUESTS_MAX = 4;
 
 export interface WorkerOptions {
   /** How many messages are handled at once. The default is 1. */
@@ -37,11 +40,6 @@ export interface Source {
   dispose?(): Promise<void>;
 }
 
-interface Settled {
-  outcomes?: { outcome: string }[];
-  messages?: MessageRow[];
-}
-
 /**
  * Holds up to `concurrency + prefetch` messages. A receive carries the acknowledgements that made room for it.
  *
@@ -58,12 +56,16 @@ export class Worker extends Activity {
   #requests = 0;
   #plainReceiveDue = 0;
   #linger: NodeJS.Timeout | undefined;
+  #progressAt = now();
+  #progressCheck: NodeJS.Timeout | undefined;
+  #stalled = false;
 
   private constructor(
     context: Context,
     private readonly source: Source,
     private readonly handler: Handler,
     private readonly handlerTimeout: number,
+    private readonly prefetch: number,
   ) {
     super(context, "Worker");
   }
@@ -83,43 +85,49 @@ export class Worker extends Activity {
       throw new RangeError(`prefetch must be an integer from 0 to ${PREFETCH_MAX}, but is ${inspect(prefetch)}`);
     const timeout = timeLimit("handlerTimeout", handlerTimeout);
     if (!timeout) throw new RangeError("handlerTimeout must be positive");
-    const worker = new Worker(context, source, handler as Handler, timeout);
+    const worker = new Worker(context, source, handler as Handler, timeout, prefetch);
     worker.#idleHandlers = concurrency;
     worker.#free = concurrency + prefetch;
     worker.#refillSize = Math.min(worker.#free / 2, BATCH_MAX);
-    await worker.#exchange(0, true);
+    await worker.#exchange(true);
     return worker;
+  }
+
+  /** Returns how many messages the worker may receive now. */
+  #room(): number {
+    return this.stopping.aborted ? 0 : Math.max(0, this.#free - (this.#stalled ? this.prefetch : 0));
   }
 
   #dispatch(): void {
     clearTimeout(this.#linger);
     this.#linger = undefined;
     // A pending poll would receive the messages again.
-    if (this.stopping.aborted && !this.#requests) void this.#releasePrefetched();
-    // A refill does not wait, or each prefetched message could leave a poll behind when the queue is empty.
-    while (this.#done.length && this.#prefetched.size) void renewal(this.#exchange(0));
-    while (this.#done.length || (this.#free && !this.#requests && !this.stopping.aborted))
-      void this.#exchange(POLL_MILLIS);
+    if ((this.#stalled || this.stopping.aborted) && !this.#requests) void this.#releasePrefetched();
+    while (this.#done.length >= (this.#requests < REQUESTS_MAX ? 1 : BATCH_MAX) || (this.#room() && !this.#requests))
+      void (this.#done.length && this.#prefetched.size ? renewal(this.#exchange()) : this.#exchange());
   }
 
   /** Only the first exchange throws, so that the caller learns of a wrong address, key or queue. */
-  async #exchange(wait: number, first = false): Promise<void> {
+  async #exchange(first = false): Promise<void> {
     const done = this.#done.splice(0, BATCH_MAX);
-    let count = this.stopping.aborted ? 0 : Math.min(this.#free, BATCH_MAX);
+    // Only one request waits for messages, so that the others remain available for acknowledgements.
+    const wait = first || this.#requests || (done.length && this.#prefetched.size) ? 0 : POLL_MILLIS;
+    let count = Math.min(this.#room(), BATCH_MAX);
     this.#free -= count;
     this.#requests++;
     try {
       // A receive within a settlement prefers one shard, and could starve the others.
-      if (done.length && (!count || now() >= this.#plainReceiveDue)) await this.#send(done, 0, 0);
+      if (done.length && (!count || now() >= this.#plainReceiveDue)) await this.#send(done, 0, 0, false);
       if (!count) return;
       await this.source.prepare?.(this.callbacks);
       const requested = now();
-      for (const row of await this.#send(done, count, wait)) {
+      for (const row of await this.#send(done, count, wait, !first)) {
         const delivery = new Delivery(this.context, this.source.path, row, requested);
         if (this.#idleHandlers && !this.stopping.aborted) void this.#process(delivery);
         else this.#prefetched.add(delivery);
         count--;
       }
+      this.#watchProgress();
     } catch (error) {
       if (first && !hasCode(error, "queue-paused", "too-many-in-flight")) {
         void this.close();
@@ -127,7 +135,7 @@ export class Worker extends Activity {
       }
       if (hasCode(error, "queue-unknown")) this.source.onMissing?.();
       this.context.config.warn(`cannot receive from ${this.source.path}`, error);
-      await Promise.all([pause(1000), ...done.map((delivery) => delivery.settle("ack"))]);
+      await Promise.all([pause(1000), settleAll(this.context, "acks", done)]);
     } finally {
       this.#free += count;
       this.#requests--;
@@ -136,36 +144,84 @@ export class Worker extends Activity {
   }
 
   /** Acknowledges and empties `done`, and returns the received messages. */
-  async #send(done: Delivery[], max: number, wait: number): Promise<MessageRow[]> {
+  async #send(done: Delivery[], max: number, wait: number, persistent: boolean): Promise<MessageRow[]> {
     const receive = max
       ? { max, wait: `${wait}ms`, onePerGroup: true, consumer: this.context.consumerName }
       : undefined;
     const acks = done.map((delivery) => delivery.row.receipt);
     if (!acks.length) this.#plainReceiveDue = now() + 1000;
-    const { outcomes, messages } = await this.context.transport.json<Settled>({
+    const prefer = this.prefetch && max ? "base64, requeue, prefetch" : "base64, requeue";
+    const request: Request = {
       method: "POST",
       path: `${this.source.path}/${acks.length ? "settle" : "receive"}`,
       body: acks.length ? { acks, receive } : receive,
-      headers: { Prefer: "base64, requeue" },
-      retryHeaders: { Prefer: "base64, requeue, retry" },
+      headers: { Prefer: prefer },
+      retryHeaders: { Prefer: `${prefer}, retry` },
       route: this.#route,
       wait,
       lane: "unlimited",
-    });
-    for (const [index, delivery] of done.splice(0).entries()) {
-      if (["done", "already"].includes(outcomes?.[index]?.outcome ?? "")) continue;
-      this.#running.add(delivery);
-      void delivery.settle("ack").then(() => this.#running.delete(delivery));
-    }
+    };
+    const { outcomes, messages } = await (persistent
+      ? this.#repeatUntilDefinite(request)
+      : this.context.transport.json<Settled>(request));
+    const rest = done.splice(0).filter((_, index) => !["done", "already"].includes(outcomes?.[index]?.outcome ?? ""));
+    if (rest.length) void this.#acknowledgeAgain(rest);
     return messages ?? [];
   }
 
+  /** Only the same key returns the messages of a lost response. Otherwise, each would count a failure. */
+  async #repeatUntilDefinite(request: Request): Promise<Settled> {
+    for (;;) {
+      try {
+        return await this.context.transport.json<Settled>(request);
+      } catch (error) {
+        if (!(error instanceof OutcomeUnknownError) || this.stopping.aborted) throw error;
+        this.context.config.warn(`cannot receive from ${this.source.path}`, error);
+        await pause(1000, this.stopping);
+      }
+    }
+  }
+
+  async #acknowledgeAgain(deliveries: Delivery[]): Promise<void> {
+    for (const delivery of deliveries) this.#running.add(delivery);
+    await settleAll(this.context, "acks", deliveries);
+    for (const delivery of deliveries) this.#running.delete(delivery);
+  }
+
+  /** Stops prefetching once no handler has started or ended for a visibility timeout. */
+  #watchProgress(): void {
+    clearTimeout(this.#progressCheck);
+    const visibility = this.#prefetched.visibilityMillis;
+    if (visibility === undefined || this.#stalled || this.stopping.aborted) return;
+    const remaining = this.#progressAt + visibility - now();
+    if (remaining > 0) {
+      this.#progressCheck = setTimeout(() => this.#watchProgress(), remaining).unref();
+    } else {
+      this.context.config.warn(
+        `releasing the prefetched messages of ${this.source.path}, because its handlers are slow`,
+      );
+      this.#stalled = true;
+      this.#dispatch();
+    }
+  }
+
   async #process(delivery: Delivery): Promise<void> {
+    const began = now();
+    this.#progressAt = began;
     this.#idleHandlers--;
     this.#running.add(delivery);
     const { handler, callbacks } = this;
     const isolated: Handler = (message) => callbacks.run(() => handler(message));
-    if (await delivery.process(isolated, this.handlerTimeout, this.stopping)) this.#done.push(delivery);
+    // A crash counts only against reported deliveries, so that it buries none that merely waited.
+    const reported = this.prefetch > 0 && delivery.row.attempt > 1;
+    if (await delivery.process(isolated, this.handlerTimeout, this.stopping, reported)) {
+      // The next message could crash the process while a reported one waits for its batch.
+      if (reported) await delivery.settle("ack");
+      else this.#done.push(delivery);
+    }
+    this.#progressAt = now();
+    // If prefetching resumed between slow jobs, the repeated releases would use up `attemptsMax`.
+    this.#stalled &&= this.#progressAt - began >= delivery.row.visibilityMillis;
     this.#running.delete(delivery);
     this.#free++;
     this.#idleHandlers++;
@@ -180,18 +236,28 @@ export class Worker extends Activity {
   async #releasePrefetched(): Promise<void> {
     if (!this.#prefetched.size) return;
     this.#requests++;
-    await this.#prefetched.release();
+    const deliveries = this.#prefetched.takeAll();
+    await settleAll(this.context, "releases", deliveries);
+    this.#free += deliveries.length;
     this.#requests--;
     this.#dispatch();
   }
 
   protected async stop(deadline: CloseDeadline): Promise<void> {
     const isIdle = () => !this.#running.size && !this.#requests && !this.#done.length;
+    let handledAt = now();
+    clearTimeout(this.#progressCheck);
     this.#dispatch();
-    await deadline.until(isIdle);
+    await deadline.until(() => {
+      if ([...this.#running].some((delivery) => delivery.handling)) handledAt = now();
+      // An unlimited wait is for handlers, and not for a silent cluster.
+      else deadline.limit(CLOSE_MILLIS);
+      return isIdle();
+    });
+    const farewellEnd = Math.max(deadline.end, handledAt + FAREWELL_MILLIS);
     void this.#releasePrefetched();
     for (const delivery of this.#running) delivery.cancel("has outlasted the timeout of close", this.stopping.reason);
-    await until(isIdle, FAREWELL_MILLIS);
-    await this.source.dispose?.();
+    await until(isIdle, farewellEnd - now());
+    if (this.source.dispose) await atMost(Math.min(FAREWELL_MILLIS, farewellEnd - now()), this.source.dispose());
   }
 }

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { createServer, type IncomingHttpHeaders } from "node:http";
+import { createServer, type IncomingHttpHeaders, type OutgoingHttpHeaders } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -10,6 +10,14 @@ export interface Seen {
   line: string;
   headers: IncomingHttpHeaders;
   body: string;
+}
+
+export class Reply {
+  constructor(
+    readonly content: string | Uint8Array,
+    readonly headers: OutgoingHttpHeaders = {},
+    readonly status = 200,
+  ) {}
 }
 
 export const never = (): Promise<never> => new Promise(() => {});
@@ -30,15 +38,17 @@ export class StubNode implements AsyncDisposable {
   connections = 0;
   url = "";
   client!: Holdfast;
-  /** Replaces the response's JSON, unless it returns `undefined`. */
+  /** Replaces the response with a `Reply` or with JSON, unless it returns `undefined`. */
   respond: (request: Seen) => unknown = () => undefined;
   readonly #ready: object[] = [];
   readonly #server = createServer(async (request, response) => {
     const line = `${request.method} ${request.url?.replace("/api/v1/", "")}`;
     const seen = { line, headers: request.headers, body: await text(request).catch(never) };
     this.requests.push(seen);
-    const json = JSON.stringify((await this.respond(seen)) ?? (await this.#grant(seen)));
-    response.writeHead(200, { "Holdfast-Node": "n1", "Content-Type": "application/json", ETag: '"1"' }).end(json);
+    const result = (await this.respond(seen)) ?? (await this.#grant(seen));
+    const { status, headers, content } = result instanceof Reply ? result : new Reply(JSON.stringify(result));
+    const type = status < 300 ? "application/json" : "application/problem+json";
+    response.writeHead(status, { "Holdfast-Node": "n1", "Content-Type": type, ETag: '"1"', ...headers }).end(content);
   });
 
   static async start(options: ClientOptions = {}): Promise<StubNode> {
