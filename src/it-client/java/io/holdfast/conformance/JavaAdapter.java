@@ -19,6 +19,7 @@ import io.holdfast.client.Membership;
 import io.holdfast.client.Message;
 import io.holdfast.client.MessageQueue;
 import io.holdfast.client.Permits;
+import io.holdfast.client.Prefetcher;
 import io.holdfast.client.ReceivedMessage;
 import io.holdfast.client.SharedCache;
 import io.holdfast.client.Watch;
@@ -31,6 +32,7 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.HashMap;
@@ -44,7 +46,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -57,6 +61,7 @@ public final class JavaAdapter {
 
     private final Holdfast client;
     private final Map<String, AutoCloseable> handles = new ConcurrentHashMap<>();
+    private final Map<String, Worker> workers = new ConcurrentHashMap<>();
     private final Map<String, Thread> calls = new ConcurrentHashMap<>();
     private final Map<String, CompletableFuture<Call>> tasks = new ConcurrentHashMap<>();
     private final AtomicInteger taskIds = new AtomicInteger();
@@ -247,17 +252,18 @@ public final class JavaAdapter {
             case "join" -> handles.put(c.text("id"), client.group(name).join(c.text("member"), c.text("value")));
             case "watch" -> handles.put(c.text("id"), watch(c, name));
             case "send" -> send(client.queue(name), c);
-            case "consume" -> {
-                for (int i = 0; i < c.number("concurrency", 1); i++) {
-                    Thread.ofPlatform().daemon().start(() -> consume(client.queue(name), c));
-                }
-            }
+            case "consume" -> workers.put(c.text("id"), new Worker(client.queue(name), c));
             case "purge" -> client.cache(name).purge(c.tags());
             case "finish" -> tasks.remove(c.text("task")).complete(c);
             case "cancel" -> calls.get(c.text("of")).interrupt();
-            case "close" ->
-                Objects.requireNonNullElse(target, () -> client.close(c.time("timeout")))
-                        .close();
+            case "close" -> {
+                if (workers.containsKey(c.text("of"))) {
+                    workers.get(c.text("of")).close(c.time("timeout"));
+                } else {
+                    Objects.requireNonNullElse(target, () -> client.close(c.time("timeout")))
+                            .close();
+                }
+            }
             default -> throw new UnsupportedOperationException(c.text("call"));
         }
     }
@@ -309,19 +315,51 @@ public final class JavaAdapter {
         (handles.get(c.text("guard")) instanceof Hold hold ? queue.guardedBy(hold.guard()) : queue).send(message(c));
     }
 
-    /** The client has no worker, so this is the consumer loop of its documentation. */
-    private void consume(MessageQueue queue, Call c) {
-        while (true) {
-            try {
-                queue.receive(1, Duration.ofSeconds(c.number("wait", 2)))
-                        .forEach(message -> handle(message, c.time("handlerTimeout")));
-            } catch (HoldfastException | InterruptedException e) {
-                System.err.println(e);
+    /** The client has no worker, so these are the consumer loops of its documentation. */
+    private final class Worker {
+
+        private final List<Thread> threads;
+
+        /** Null without prefetch. */
+        private final Prefetcher prefetcher;
+
+        private volatile boolean isClosed;
+
+        Worker(MessageQueue queue, Call c) {
+            int prefetch = (int) c.number("prefetch", 0);
+            prefetcher = prefetch == 0 ? null : queue.prefetch(prefetch);
+            threads = LongStream.range(0, c.number("concurrency", 1))
+                    .mapToObj(_ -> Thread.ofPlatform().daemon().start(() -> consume(queue, c)))
+                    .toList();
+        }
+
+        private void consume(MessageQueue queue, Call c) {
+            var wait = Duration.ofSeconds(c.number("wait", 2));
+            Consumer<ReceivedMessage> acknowledge =
+                    prefetcher == null ? ReceivedMessage::acknowledge : prefetcher::acknowledge;
+            while (!isClosed) {
+                try {
+                    var messages = prefetcher == null ? queue.receive(1, wait) : prefetcher.receive(wait);
+                    messages.forEach(message -> handle(message, c.time("handlerTimeout"), acknowledge));
+                } catch (HoldfastException | InterruptedException e) {
+                    System.err.println(e);
+                }
+            }
+        }
+
+        void close(Duration timeout) throws InterruptedException {
+            var deadline = Instant.now().plus(timeout);
+            isClosed = true;
+            if (prefetcher != null) {
+                prefetcher.close(timeout);
+            }
+            for (var thread : threads) {
+                thread.join(Duration.between(Instant.now(), deadline));
             }
         }
     }
 
-    private void handle(ReceivedMessage message, Duration timeout) {
+    private void handle(ReceivedMessage message, Duration timeout, Consumer<ReceivedMessage> acknowledge) {
         var lost = new CompletableFuture<Void>();
         message.keepHidden(timeout, () -> lost.complete(null));
         if (message.isLost()) {
@@ -338,7 +376,7 @@ public final class JavaAdapter {
                 "attributes",
                 message.attributes());
         switch (task("message", merged(fields, shown(message.body()))).text("throw")) {
-            case "" -> message.acknowledge();
+            case "" -> acknowledge.accept(message);
             case "unprocessable" -> message.bury("unprocessable");
             case "later" -> message.fail("later", Duration.ofHours(1));
             default -> message.fail("error");

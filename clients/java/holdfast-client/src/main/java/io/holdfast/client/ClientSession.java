@@ -30,10 +30,10 @@ final class ClientSession {
     final String id;
     final CompletableFuture<End> ended = new CompletableFuture<>();
     final Inboxes inboxes = new Inboxes();
-    private final long ttlNanos;
+    final long ttlNanos;
     private final long usableNanos;
     private final Set<Grant> grants = ConcurrentHashMap.newKeySet();
-    private volatile long confirmedNanos;
+    private final AtomicLong confirmedNanos;
     private final AtomicLong featureLevel = new AtomicLong();
 
     /** @param sentNanos when the request that opened the session was sent */
@@ -41,7 +41,7 @@ final class ClientSession {
         this.id = id;
         ttlNanos = ttl.toNanos();
         usableNanos = ttlNanos / 5 * 4;
-        confirmedNanos = sentNanos;
+        confirmedNanos = new AtomicLong(sentNanos);
         ended.thenRun(inboxes::reportGap);
     }
 
@@ -59,12 +59,12 @@ final class ClientSession {
     }
 
     long nanosUntilKeepalive() {
-        return Math.min(ttlNanos / 3, KEEPALIVE_INTERVAL_MAX_NANOS) - (System.nanoTime() - confirmedNanos);
+        return Math.min(ttlNanos / 3, KEEPALIVE_INTERVAL_MAX_NANOS) - (System.nanoTime() - confirmedNanos.get());
     }
 
     /** Returns how much longer the session is usable if no further keepalive is confirmed. */
     long remainingNanos() {
-        return usableNanos - (System.nanoTime() - confirmedNanos);
+        return usableNanos - (System.nanoTime() - confirmedNanos.get());
     }
 
     /** Checks the clock on every call, because the process may have been paused. */
@@ -78,10 +78,10 @@ final class ClientSession {
         return !ended.isDone();
     }
 
-    /** @param sentNanos when the keepalive was sent */
+    /** @param sentNanos when the keepalive was sent; confirmations may arrive in any order */
     void confirm(long sentNanos) {
         if (isAlive()) {
-            confirmedNanos = sentNanos;
+            confirmedNanos.updateAndGet(known -> sentNanos - known > 0 ? sentNanos : known);
         }
     }
 

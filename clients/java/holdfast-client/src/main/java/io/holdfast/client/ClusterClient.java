@@ -138,9 +138,9 @@ final class ClusterClient implements AutoCloseable {
     private final class Call {
 
         private final Supplier<Request> requests;
-        private final Wait wait;
         private final Set<Nodes.Node> tried = new HashSet<>();
         private final Bulkhead bulkhead;
+        private Wait wait;
         private Request request;
         private Wait timeout;
         private long backoffNanos = BACKOFF_MIN_NANOS;
@@ -163,7 +163,6 @@ final class ClusterClient implements AutoCloseable {
         }
 
         Reply run() throws InterruptedException {
-
             for (boolean isFirst = true; ; isFirst = false) {
                 wait.checkInterrupt();
                 var reply = request.hold.isZero() ? attemptInTurn() : attempt();
@@ -172,7 +171,14 @@ final class ClusterClient implements AutoCloseable {
                 }
                 request.mayHaveTakenEffect = isUncertain;
                 request.isUncertain |= isUncertain;
-                if (isFirst && !request.hold.isZero()) {
+                if (request.overlappingAttempt > 0) {
+                    throw failure();
+                }
+                boolean mustResolve = isUncertain && request.outlastsDeadline;
+                if (mustResolve) {
+                    wait = new Wait(wait.beginNanos(), 0, wait.isInterruptible());
+                }
+                if ((isFirst || mustResolve) && !request.hold.isZero()) {
                     timeout = Wait.of(Duration.ofNanos(timeout.nanos())); // the time that it was held does not count
                 }
                 if (misconfigured == nodes.all.size()) {
@@ -202,7 +208,7 @@ final class ClusterClient implements AutoCloseable {
         private Reply attempt() throws InterruptedException {
             var node = nodes.choose(request, tried);
             // A frozen node still accepts connections, so one attempt must leave time for the other nodes.
-            long share = Math.min(timeout.remainingNanos(), timeout.nanos() / 3);
+            long share = Math.min(timeout.remainingNanos(), timeout.nanos() / (request.overlappingAttempt > 0 ? 1 : 3));
             long grace = node.hasFailed() && nodes.areProbed() ? SHORT_GRACE_NANOS : GRACE_NANOS;
             long nanos = wait.cap(share + request.hold.toNanos(), grace);
             // A retry with hardly any time would only make the outcome uncertain.
@@ -229,7 +235,8 @@ final class ClusterClient implements AutoCloseable {
                 } else if (!reply.isRetryable()) {
                     onDefiniteResponse();
                     throw problem;
-                } else if (!nodes.areProbed() && ISOLATION_CODES.contains(problem.code())) {
+                } else if (reply.isGatewayFailure()
+                        || (!nodes.areProbed() && ISOLATION_CODES.contains(problem.code()))) {
                     transport.reconnect(node.base);
                 }
                 cause = problem;

@@ -124,6 +124,7 @@ final class Delivery {
 
     void onStale() {
         isStale = true;
+        stopPrefetchRenewal();
         lose();
     }
 

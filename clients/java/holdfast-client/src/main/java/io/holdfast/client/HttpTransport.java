@@ -89,7 +89,9 @@ final class HttpTransport implements AutoCloseable {
         if (closed) {
             throw new ClientClosedException();
         }
-        var reused = takeIdle(node);
+        // A balancer may have tied the idle connections to the same frozen node as an attempt that is still open.
+        int earlierAttempts = Math.max(0, request.overlappingAttempt - 1);
+        var reused = earlierAttempts == 0 ? takeIdle(node) : null;
         if (reused != null) {
             try {
                 return exchange(reused, false, request, end, wait);
@@ -102,7 +104,9 @@ final class HttpTransport implements AutoCloseable {
         }
         var proxy = proxy(node);
         IOException mismatch = null; // explains more than the refusal of another address
-        for (var addresses = addresses(node, proxy, end, wait).iterator(); ; ) {
+        var resolved = addresses(node, proxy, end, wait);
+        Collections.rotate(resolved, -earlierAttempts);
+        for (var addresses = resolved.iterator(); ; ) {
             var connection = new HttpConnection(node, addresses.next(), proxy != null, new TimedSocket(poller));
             try {
                 return exchange(connection, true, request, end, wait);

@@ -1,12 +1,11 @@
 package io.holdfast.client;
 
 import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 
 /** The threads that have found a queue empty. One of them polls it, and the others wait without a connection. */
 final class IdleReceivers {
 
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Mutex lock = new Mutex();
     private final Condition turn = lock.newCondition();
     private boolean isPolling;
 
@@ -23,7 +22,7 @@ final class IdleReceivers {
     }
 
     void endPoll() {
-        locked(() -> isPolling = false);
+        lock.run(() -> isPolling = false);
     }
 
     /** Waits until the deadline, until there may be messages, or until the caller has to poll. */
@@ -40,7 +39,7 @@ final class IdleReceivers {
 
     /** Wakes two threads for each successful receive, so that a burst of messages reaches all in a few round trips. */
     void onMessage() {
-        locked(() -> {
+        lock.run(() -> {
             turn.signal();
             turn.signal();
         });
@@ -48,19 +47,10 @@ final class IdleReceivers {
 
     /** Wakes a thread if none is polling. Every thread calls this when it stops receiving. */
     void ensurePoller() {
-        locked(() -> {
+        lock.run(() -> {
             if (!isPolling) {
                 turn.signal();
             }
         });
-    }
-
-    private void locked(Runnable action) {
-        lock.lock();
-        try {
-            action.run();
-        } finally {
-            lock.unlock();
-        }
     }
 }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 
 /**
  * A message queue. Each message is delivered to one consumer at a time, and is redelivered until acknowledged.
@@ -127,7 +128,8 @@ public final class MessageQueue {
 
     /**
      * Receives the available messages, waiting if there are none. If the thread is interrupted, messages that the node
-     * could not deliver become available to other consumers immediately.
+     * could not deliver become available to other consumers immediately. A request that gets no response may have taken
+     * messages, so it is retried for the {@linkplain HoldfastBuilder#requestLimit request limit}, whatever the wait.
      *
      * @param max the maximum number of messages, from 1 to 100
      * @param wait the maximum time to wait for the first message
@@ -151,11 +153,11 @@ public final class MessageQueue {
      */
     public List<ReceivedMessage> acknowledgeAndReceive(List<ReceivedMessage> done, int max, Duration wait)
             throws InterruptedException {
-        return acknowledgeAndReceive(done, max, false, wait);
+        return acknowledgeAndReceive(done, max, Receiver.Purpose.PROCESSING, wait);
     }
 
     List<ReceivedMessage> acknowledgeAndReceive(
-            List<ReceivedMessage> done, int max, boolean isOnePerGroup, Duration wait) throws InterruptedException {
+            List<ReceivedMessage> done, int max, Receiver.Purpose purpose, Duration wait) throws InterruptedException {
         Objects.requireNonNull(wait, "wait");
         var unsent = List.copyOf(done);
         unsent.forEach(ReceivedMessage::stopRenewal);
@@ -164,7 +166,7 @@ public final class MessageQueue {
             acknowledge(unsent);
             unsent = List.of();
         }
-        var receiver = new Receiver(unsent, max, isOnePerGroup, Wait.of(wait));
+        var receiver = new Receiver(unsent, max, purpose, Wait.of(wait));
         var received = isGuarded
                 ? endpoint.receive(receiver, receiver.deadline)
                 : shared.receives().receive(receiver);
@@ -194,16 +196,36 @@ public final class MessageQueue {
      * @param batchSize the maximum number of messages in a batch, from 1 to {@value #BATCH_MAX}
      */
     public Prefetcher prefetch(int messages, int batchSize) {
-        return new Prefetcher(() -> this, background, messages, batchSize);
+        return new Prefetcher(() -> this, background, cluster.limit, messages, batchSize);
     }
 
-    /** Extends up to {@value #BATCH_MAX} messages in one request, and returns their outcomes. */
-    List<JsonObject> extend(List<ReceivedMessage> messages, Duration visibility) {
-        var extensions = messages.stream()
-                .map(message -> Map.of("receipt", message.receipt(), "visibility", Request.duration(visibility)))
-                .toList();
-        var request = Request.post(endpoint.path("/settle"), Map.of("extends", extensions));
-        return endpoint.send(request.inBulkhead("settlements")).json().objects("outcomes");
+    /** Extends up to {@value #BATCH_MAX} messages by their visibility timeout, and updates their deliveries. */
+    void extend(List<ReceivedMessage> messages) {
+        long sentNanos = System.nanoTime();
+        onExtended(messages, sentNanos, outcomes(cluster.send(request(messages, ReceivedMessage::extension))));
+    }
+
+    /** Like {@link #extend}, and ends the prefetch for the cluster. Returns whether it has confirmed that for all. */
+    boolean start(List<ReceivedMessage> messages) throws InterruptedException {
+        long sentNanos = System.nanoTime();
+        messages.forEach(message -> message.isStarted = true);
+        var request = request(messages, ReceivedMessage::extension).header("Prefer", "start");
+        var outcomes = outcomes(cluster.sendInterruptibly(request));
+        onExtended(messages, sentNanos, outcomes);
+        return outcomes.stream().filter(Settlement::isSuccess).count() == messages.size();
+    }
+
+    /** A message whose shard is unavailable remains unconfirmed. */
+    private static void onExtended(List<ReceivedMessage> messages, long sentNanos, List<String> outcomes) {
+        for (int index = 0; index < outcomes.size(); index++) {
+            var message = messages.get(index);
+            if (Settlement.isSuccess(outcomes.get(index))) {
+                message.delivery.onExtended(
+                        new Wait(sentNanos, message.visibility().toNanos(), true));
+            } else if (outcomes.get(index).equals("stale")) {
+                message.delivery.onStale();
+            }
+        }
     }
 
     /** Releases messages in as few requests as possible, ignoring those whose delivery has already ended. */
@@ -211,19 +233,25 @@ public final class MessageQueue {
         for (var part : BatchParts.of(
                         messages, BATCH_MAX, message -> message.receipt().length())
                 .parts()) {
-            var releases = part.stream()
-                    .map(message -> Map.of("receipt", message.receipt()))
-                    .toList();
-            var request = Request.post(endpoint.path("/settle"), Map.of("releases", releases));
-            var outcomes =
-                    endpoint.send(request.inBulkhead("settlements")).json().objects("outcomes");
+            var outcomes = outcomes(cluster.send(
+                    request(part, message -> new Settlement(Settlement.Kind.RELEASE, message.receipt(), Map.of()))));
             for (int index = 0; index < outcomes.size(); index++) {
-                var outcome = outcomes.get(index).text("outcome");
-                if (!Settlement.isSuccess(outcome) && !outcome.equals("stale")) {
+                if (!Settlement.isSuccess(outcomes.get(index))
+                        && !outcomes.get(index).equals("stale")) {
                     trySettle(Settlement.Kind.RELEASE, part.get(index)); // its shard was unavailable
                 }
             }
         }
+    }
+
+    private Request request(List<ReceivedMessage> messages, Function<ReceivedMessage, Settlement> settlement) {
+        return endpoint.settleRequest(messages.stream().map(settlement).toList());
+    }
+
+    private static List<String> outcomes(Reply reply) {
+        return reply.json().objects("outcomes").stream()
+                .map(outcome -> outcome.text("outcome"))
+                .toList();
     }
 
     /**

@@ -66,6 +66,9 @@ final class Nodes {
      * are spread at random.
      */
     Node choose(Request request, Collection<Node> tried) {
+        if (request.overlappingAttempt > 1) { // the node that looks best may be the one that does not respond
+            return all.get(request.overlappingAttempt % all.size());
+        }
         var candidates = new ArrayList<Node>();
         var best = Health.UNREACHABLE;
         for (var node : all) {

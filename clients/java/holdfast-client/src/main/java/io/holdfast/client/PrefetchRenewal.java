@@ -52,26 +52,10 @@ final class PrefetchRenewal {
             if (messages.size() == 1) {
                 messages.get(0).extend(visibility); // can share a request with other settlements
             } else if (!messages.isEmpty()) {
-                extendTogether(messages);
+                queue.extend(messages);
             }
         } finally {
             messages.forEach(message -> message.delivery.onRenewalAttempted());
-        }
-    }
-
-    /** A message whose shard is unavailable remains unconfirmed until the next renewal. */
-    private void extendTogether(List<ReceivedMessage> messages) {
-        var requested = Wait.of(visibility);
-        var outcomes = queue.extend(messages, visibility);
-        for (int index = 0; index < outcomes.size(); index++) {
-            var message = messages.get(index);
-            var outcome = outcomes.get(index).text("outcome");
-            if (Settlement.isSuccess(outcome)) {
-                message.delivery.onExtended(requested);
-            } else if (outcome.equals("stale")) {
-                message.delivery.onStale();
-                remove(message);
-            }
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.holdfast.client.Receiver.Purpose;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -7,18 +8,22 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Receives and acknowledges messages in the background, while any number of threads process earlier ones. Messages are
- * kept hidden while they wait here, and are released when the prefetcher stops.
+ * kept hidden while they wait here. They are released when the prefetcher stops, or when no thread has called {@link
+ * #receive} for a visibility timeout.
  *
  * <p>An ordered group has at most one message or batch in flight, so its order does not depend on the threads. For the
  * cluster, a waiting message has been delivered: priorities, rates and pauses no longer apply to it.
+ *
+ * <p>If this process crashes, only the redelivered messages that it was processing count a failure. For those, {@link
+ * #receive} and {@link #acknowledge} wait for the cluster.
  *
  * @see MessageQueue#prefetch(int)
  */
@@ -40,16 +45,19 @@ public final class Prefetcher implements AutoCloseable {
 
     private final PrefetchSource source;
     private final BackgroundTasks background;
+    private final Duration requestLimit;
     private final int batchSize;
 
     /** The number of batches that may wait. A single message counts as a batch. */
     private final int capacity;
 
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Mutex lock = new Mutex();
     private final Condition available = lock.newCondition();
-    private final Condition finished = lock.newCondition();
     private final Deque<List<ReceivedMessage>> waiting = new ArrayDeque<>();
     private final List<ReceivedMessage> processed = new ArrayList<>();
+
+    /** Completed when no task is left after the stop. */
+    private final CompletableFuture<Void> finished = new CompletableFuture<>();
 
     private int idleThreads;
     private int requestedBatches;
@@ -59,11 +67,18 @@ public final class Prefetcher implements AutoCloseable {
     /** Whether the latest receive got all that it requested. */
     private boolean hasBacklog;
 
+    /** That of the latest messages, or else the server's default. */
+    private Duration visibility = Duration.ofSeconds(30);
+
+    /** When a thread last left {@link #take}. */
+    private long demandNanos = System.nanoTime();
+
     private @Nullable RuntimeException failure;
+    private @Nullable Future<?> stallTimer;
     private @Nullable Future<?> lingerTimer;
     private volatile boolean isStopped;
 
-    Prefetcher(PrefetchSource source, BackgroundTasks background, int messages, int batchSize) {
+    Prefetcher(PrefetchSource source, BackgroundTasks background, Duration requestLimit, int messages, int batchSize) {
         if (batchSize < 1 || batchSize > MessageQueue.BATCH_MAX) {
             throw new IllegalArgumentException(
                     "the batch size must be from 1 to " + MessageQueue.BATCH_MAX + ", but is " + batchSize);
@@ -74,6 +89,7 @@ public final class Prefetcher implements AutoCloseable {
         }
         this.source = source;
         this.background = background;
+        this.requestLimit = requestLimit;
         this.batchSize = batchSize;
         capacity = messages / batchSize;
     }
@@ -84,7 +100,8 @@ public final class Prefetcher implements AutoCloseable {
      *
      * @param wait the maximum time to wait; zero returns only what has already arrived
      * @return an empty list if the wait timed out or this prefetcher has stopped
-     * @throws HoldfastException if no message is waiting and the latest request failed; the next call retries
+     * @throws HoldfastException if no message is waiting and the latest request failed, or if the start of a redelivered
+     *     message could not be reported; the next call retries
      */
     public List<ReceivedMessage> receive(Duration wait) throws InterruptedException {
         var deadline = Wait.of(Objects.requireNonNull(wait, "wait"));
@@ -95,14 +112,30 @@ public final class Prefetcher implements AutoCloseable {
                 if (deadline.isOver()) {
                     break;
                 }
-            } else if (batch.stream().allMatch(message -> source.isCurrent(message) && message.endPrefetch())) {
+            } else if (batch.stream().allMatch(source::isCurrent)
+                    && reportStart(batch)
+                    && batch.stream().allMatch(ReceivedMessage::endPrefetch)) {
                 return batch;
             } else {
                 LOG.log(Level.WARNING, "skipping {0}: the delivery ended while it was prefetched", batch);
-                locked(() -> release(batch));
+                lock.run(() -> release(batch));
             }
         }
         return List.of();
+    }
+
+    /** Without this report, a message that crashes the process would never count a failure and become a dead letter. */
+    private boolean reportStart(List<ReceivedMessage> batch) throws InterruptedException {
+        try {
+            return !hasRedelivery(batch) || batch.get(0).queue.start(batch);
+        } catch (InterruptedException | RuntimeException e) {
+            lock.run(() -> release(batch));
+            throw e;
+        }
+    }
+
+    private static boolean hasRedelivery(List<ReceivedMessage> messages) {
+        return messages.stream().anyMatch(message -> message.attempt() > 1);
     }
 
     private @Nullable List<ReceivedMessage> take(Wait deadline) throws InterruptedException {
@@ -128,6 +161,7 @@ public final class Prefetcher implements AutoCloseable {
             return waiting.poll();
         } finally {
             idleThreads--;
+            demandNanos = System.nanoTime();
             lock.unlock();
         }
     }
@@ -137,46 +171,71 @@ public final class Prefetcher implements AutoCloseable {
      * the message is redelivered. After {@link #stop()}, this method calls {@link ReceivedMessage#acknowledge()}.
      */
     public void acknowledge(ReceivedMessage message) {
-        message.stopRenewal();
-        lock.lock();
-        try {
-            if (!isStopped) {
-                processed.add(message);
+        acknowledgeAll(List.of(message));
+    }
+
+    /** {@linkplain #acknowledge Acknowledges} several messages. A redelivered batch thus needs only one round trip. */
+    public void acknowledgeAll(List<ReceivedMessage> messages) {
+        messages.forEach(ReceivedMessage::stopRenewal);
+        if (isStopped) {
+            messages.forEach(ReceivedMessage::acknowledge);
+        } else if (messages.stream().anyMatch(message -> message.isStarted)) {
+            // In the background, these finished messages would count a failure if the next one crashes the process.
+            sendAcknowledgements(messages);
+        } else if (!messages.isEmpty()) {
+            lock.run(() -> {
+                processed.addAll(messages);
                 startLingerTimer();
-                return;
-            }
-        } finally {
-            lock.unlock();
+                if (isStopped) {
+                    startSettlements(true);
+                }
+            });
         }
-        message.acknowledge();
     }
 
     /** Stops receiving, and releases the waiting messages in the background, without counting a failure. */
     public void stop() {
-        locked(() -> {
+        lock.run(() -> {
             isStopped = true;
             available.signalAll();
+            if (stallTimer != null) {
+                stallTimer.cancel(false);
+            }
             startSettlements(true);
         });
     }
 
-    /** {@linkplain #stop Stops}, and waits for the current poll of up to 2 s, the acknowledgements and the releases. */
+    /** Calls {@link #close(Duration)} with the time of a poll and the request limit. */
     @Override
     public void close() {
+        close(POLL.plus(requestLimit));
+    }
+
+    /**
+     * {@linkplain #stop Stops}, and waits for the current poll of up to 2 s, the acknowledgements and the releases. After
+     * the timeout, they continue in the background until the client is closed. An interrupt does not end the wait.
+     */
+    public void close(Duration timeout) {
+        var wait = Wait.uninterruptible(Objects.requireNonNull(timeout, "timeout"));
         stop();
-        locked(() -> {
-            while (runningTasks > 0) {
-                finished.awaitUninterruptibly();
-            }
-        });
+        Wait.uninterruptibly(() -> wait.await(finished, wait.nanos()));
     }
 
     private int freeBatches() {
         return capacity + idleThreads - waiting.size() - requestedBatches;
     }
 
+    /** Without this check, a process whose jobs hang would keep taking messages, and hide them from other consumers. */
+    private boolean hasDemand() {
+        return !isStopped && nanosUntilStall() > 0;
+    }
+
+    private long nanosUntilStall() {
+        return visibility.toNanos() - (idleThreads > 0 ? 0 : System.nanoTime() - demandNanos);
+    }
+
     private boolean needsRefill() {
-        return !isStopped && failure == null && requestedBatches == 0 && 2 * freeBatches() >= capacity;
+        return hasDemand() && failure == null && requestedBatches == 0 && 2 * freeBatches() >= capacity;
     }
 
     /** Receives run concurrently only for several idle threads, so a single thread gets the queue's order. */
@@ -210,18 +269,36 @@ public final class Prefetcher implements AutoCloseable {
                     try {
                         sendAcknowledgements(done);
                     } finally {
-                        locked(() -> isAcknowledging = false);
+                        lock.run(() -> isAcknowledging = false);
                     }
                 });
             } else {
                 startLingerTimer();
             }
         }
-        // A poll that is still running would receive the released messages again.
-        if (isStopped && requestedBatches == 0 && !waiting.isEmpty()) {
+        releaseIfUnwanted();
+        if (isStopped && runningTasks == 0) {
+            finished.complete(null);
+        }
+    }
+
+    private void releaseIfUnwanted() {
+        if (waiting.isEmpty()) {
+            return;
+        }
+        if (hasDemand()) {
+            if (stallTimer == null) {
+                stallTimer = background.schedule(() -> lock.run(this::onStallTimer), nanosUntilStall());
+            }
+        } else if (requestedBatches == 0) { // a poll that is still running would receive the released messages again
             release(waiting.stream().flatMap(List::stream).toList());
             waiting.clear();
         }
+    }
+
+    private void onStallTimer() {
+        stallTimer = null;
+        releaseIfUnwanted();
     }
 
     /** The next message of a group is delivered only after the acknowledgement of the previous one. */
@@ -232,7 +309,7 @@ public final class Prefetcher implements AutoCloseable {
 
     private void startLingerTimer() {
         if (lingerTimer == null) {
-            lingerTimer = background.schedule(() -> locked(this::onLingered), LINGER.toNanos());
+            lingerTimer = background.schedule(() -> lock.run(this::onLingered), LINGER.toNanos());
         }
     }
 
@@ -265,9 +342,8 @@ public final class Prefetcher implements AutoCloseable {
             try {
                 task.run();
             } finally {
-                locked(() -> {
+                lock.run(() -> {
                     runningTasks--;
-                    finished.signalAll();
                     startRequests(false);
                 });
             }
@@ -280,9 +356,10 @@ public final class Prefetcher implements AutoCloseable {
 
     private void fetch(MessageQueue queue, List<ReceivedMessage> done, int batches, Duration poll) {
         try {
-            var messages = queue.acknowledgeAndReceive(done, batches * batchSize, batchSize == 1, poll);
+            var purpose = batchSize == 1 ? Purpose.PREFETCHING_SINGLE : Purpose.PREFETCHING_BATCHES;
+            var messages = queue.acknowledgeAndReceive(done, batches * batchSize, purpose, poll);
             PrefetchRenewal.start(queue, messages);
-            locked(() -> onReceived(batches, messages));
+            lock.run(() -> onReceived(batches, messages));
         } catch (HoldfastException e) {
             onFailed(batches, e.code().equals("queue-unknown") && source.onMissing(queue) ? null : e);
         } catch (InterruptedException e) {
@@ -301,13 +378,14 @@ public final class Prefetcher implements AutoCloseable {
         hasBacklog = messages.size() == batches * batchSize;
         for (int from = 0; from < messages.size(); from += batchSize) {
             waiting.add(List.copyOf(messages.subList(from, Math.min(from + batchSize, messages.size()))));
+            visibility = messages.get(from).visibility();
             available.signal();
         }
     }
 
     /** @param cause null if an idle thread only has to restore the queue */
     private void onFailed(int batches, @Nullable RuntimeException cause) {
-        locked(() -> {
+        lock.run(() -> {
             requestedBatches -= batches;
             failure = cause;
             available.signalAll();
@@ -349,14 +427,5 @@ public final class Prefetcher implements AutoCloseable {
         return messages.stream()
                 .filter(message -> !message.isSettled() && source.isCurrent(message))
                 .toList();
-    }
-
-    private void locked(Runnable action) {
-        lock.lock();
-        try {
-            action.run();
-        } finally {
-            lock.unlock();
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.holdfast.client;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,13 +49,23 @@ record QueueEndpoint(ClusterClient cluster, String name, String consumer, Guard 
         send(settlement.toRequest(path("/receipts/")).inBulkhead("settlements"));
     }
 
+    /** Returns a request for up to {@value MessageQueue#BATCH_MAX} settlements, whose outcomes are ordered by kind. */
+    Request settleRequest(List<Settlement> settlements) {
+        var lists = new LinkedHashMap<String, List<Object>>();
+        for (var settlement : settlements) {
+            lists.computeIfAbsent(settlement.kind().list, list -> new ArrayList<>())
+                    .add(settlement.toBatchItem());
+        }
+        return Request.post(path("/settle"), lists).guardedBy(guard).inBulkhead("settlements");
+    }
+
     /** Sends the receiver's acknowledgements, and receives messages. The node waits for them until {@code polling} ends. */
     List<JsonObject> receive(Receiver receiver, Wait polling) throws InterruptedException {
         while (true) {
             boolean isLast = polling.remainingNanos() <= POLL_MAX.toNanos();
-            var attempts = new ReceiveAttempts(() -> {
+            var attempts = new ReceiveAttempts(receiver.isPrefetch(), () -> {
                 var time = polling.remaining(POLL_MAX);
-                var options = receiver.isOnePerGroup
+                var options = receiver.purpose == Receiver.Purpose.PREFETCHING_SINGLE
                         ? Map.of("max", receiver.max, "wait", Request.duration(time), "onePerGroup", true)
                         : Map.of("max", receiver.max, "wait", Request.duration(time));
                 return receiveRequest(receiver.receipts(), options).held(time);

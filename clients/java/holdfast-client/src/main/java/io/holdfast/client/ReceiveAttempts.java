@@ -1,11 +1,13 @@
 package io.holdfast.client;
 
+import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The attempts of one receive. Once an attempt may have taken messages, the following ones repeat its body and
- * idempotency key, and the node returns those messages without waiting.
+ * idempotency key, and the node returns those messages without waiting. They continue beyond the caller's deadline,
+ * because the messages of an abandoned receive would count a failure although no consumer has seen them.
  */
 final class ReceiveAttempts {
 
@@ -13,10 +15,12 @@ final class ReceiveAttempts {
     private static final String PREFERENCES = "base64, requeue";
 
     private final Supplier<Request> requests;
+    private final String preferences;
     private @Nullable Request latest;
 
     /** @param requests builds a new request, which names the wait that remains */
-    ReceiveAttempts(Supplier<Request> requests) {
+    ReceiveAttempts(boolean isPrefetch, Supplier<Request> requests) {
+        preferences = isPrefetch ? PREFERENCES + ", prefetch" : PREFERENCES;
         this.requests = requests;
     }
 
@@ -33,8 +37,8 @@ final class ReceiveAttempts {
 
     private Request next() {
         latest = latest != null && latest.isUncertain
-                ? latest.header("Prefer", PREFERENCES + ", retry")
-                : requests.get().header("Prefer", PREFERENCES);
+                ? latest.header("Prefer", preferences + ", retry").held(Duration.ZERO)
+                : requests.get().header("Prefer", preferences).outlastingDeadline();
         return latest;
     }
 }

@@ -18,6 +18,10 @@ public final class ReceivedMessage {
 
     final MessageQueue queue;
     final Delivery delivery;
+
+    /** Whether the cluster may know that the processing of this prefetched message has begun. */
+    volatile boolean isStarted;
+
     private final JsonObject message;
     private final Content body;
     private volatile boolean isSettled;
@@ -208,7 +212,15 @@ public final class ReceivedMessage {
     }
 
     private void sendExtension(Duration visibility) {
-        queue.settle(new Settlement(Kind.EXTEND, receipt(), Map.of("visibility", Request.duration(visibility))));
+        queue.settle(extension(visibility));
+    }
+
+    Settlement extension() {
+        return extension(visibility());
+    }
+
+    private Settlement extension(Duration visibility) {
+        return new Settlement(Kind.EXTEND, receipt(), Map.of("visibility", Request.duration(visibility)));
     }
 
     @Override

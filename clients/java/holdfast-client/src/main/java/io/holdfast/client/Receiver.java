@@ -6,8 +6,16 @@ import java.util.List;
 /** One call that receives messages, with the messages that its first request acknowledges. */
 final class Receiver {
 
+    /** What the messages are received for. */
+    enum Purpose {
+        PROCESSING,
+        PREFETCHING_BATCHES,
+        /** The messages may go to different threads, so each must be of another group. */
+        PREFETCHING_SINGLE
+    }
+
     final int max;
-    final boolean isOnePerGroup;
+    final Purpose purpose;
     final Wait deadline;
 
     /** When the latest request was first sent. The visibility timeout of its messages cannot have begun earlier. */
@@ -16,11 +24,15 @@ final class Receiver {
     private volatile List<ReceivedMessage> unsent;
     private volatile List<ReceivedMessage> undecided = List.of();
 
-    Receiver(List<ReceivedMessage> done, int max, boolean isOnePerGroup, Wait deadline) {
+    Receiver(List<ReceivedMessage> done, int max, Purpose purpose, Wait deadline) {
         unsent = done;
         this.max = max;
-        this.isOnePerGroup = isOnePerGroup;
+        this.purpose = purpose;
         this.deadline = deadline;
+    }
+
+    boolean isPrefetch() {
+        return purpose != Purpose.PROCESSING;
     }
 
     /** Returns the receipts that the next request has to acknowledge. */

@@ -25,11 +25,14 @@ record Reply(URI node, int status, HttpHeaders headers, byte[] body) {
      */
     boolean isRetryable() {
         boolean isReplayed = header("Idempotency-Replayed").equals("true");
-        boolean isGatewayFailure = status >= 500 && !isFromNode();
         return isTransient(status)
-                || isGatewayFailure
+                || isGatewayFailure()
                 || status == 408
                 || (status == 429 && retryAfterSeconds() >= 0 && !isReplayed);
+    }
+
+    boolean isGatewayFailure() {
+        return status >= 500 && !isFromNode();
     }
 
     boolean isFromNode() {

@@ -42,6 +42,12 @@ final class Request {
     /** How long to retry the request; null for the client's request limit. */
     Duration limit;
 
+    /** Whether an attempt with an unknown outcome is retried for the whole limit, whatever the caller's deadline. */
+    boolean outlastsDeadline;
+
+    /** If positive, the request is not retried, because it is this one of the attempts that its caller overlaps. */
+    int overlappingAttempt;
+
     /** An error status that is returned instead of thrown; 0 for none. */
     int accepted;
 
@@ -159,6 +165,18 @@ final class Request {
 
     Request within(Duration time) {
         limit = time;
+        return this;
+    }
+
+    Request outlastingDeadline() {
+        outlastsDeadline = true;
+        return this;
+    }
+
+    /** Makes a single attempt. From number 2 on, attempts use new connections, to all nodes and addresses in turn. */
+    Request asOverlappingAttempt(int number, String sharedKey) {
+        idempotencyKey = sharedKey;
+        overlappingAttempt = number;
         return this;
     }
 

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 
 /** Maintains the client's one session: opens it on demand, keeps it alive, and opens another after it was lost. */
 final class Sessions {
@@ -16,8 +15,6 @@ final class Sessions {
     /** Long enough for a leader election, and short enough not to hold up a shutdown when the cluster is gone. */
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(4);
 
-    private static final long KEEPALIVE_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(15);
-    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long DRAIN_CHECK_MILLIS = 10;
 
     private final ClusterClient cluster;
@@ -100,34 +97,9 @@ final class Sessions {
     }
 
     private void keepAlive(ClientSession session) throws InterruptedException {
-        var wait = Wait.of(Wait.FOREVER);
-        while (!wait.await(session.ended, session.nanosUntilKeepalive()) && session.isAlive()) {
-            if (!sendKeepalive(session)) {
-                wait.await(session.ended, Math.min(RETRY_NANOS, session.remainingNanos()));
-            }
-        }
+        new Keepalives(cluster, background, session).run();
         if (session.ended.join().reason() == GrantLoss.Reason.UNCONFIRMED) {
             delete(session, cluster.limit); // other clients need not wait for it to expire
-        }
-    }
-
-    private boolean sendKeepalive(ClientSession session) throws InterruptedException {
-        long sent = System.nanoTime();
-        try {
-            var reply =
-                    cluster.sendInterruptibly(Request.post(Request.path("sessions", session.id, "keepalive"), Map.of())
-                            .within(Duration.ofNanos(Math.min(session.remainingNanos(), KEEPALIVE_LIMIT_NANOS))));
-            session.confirm(sent);
-            session.learnFeatures(reply.json());
-            return true;
-        } catch (RuntimeException | OutOfMemoryError e) { // a temporary lack of threads must not end the session
-            if (e instanceof HoldfastException problem && problem.code().equals("session-gone")) {
-                session.end(GrantLoss.Reason.SESSION_ENDED, e.getMessage());
-            } else if (!(e instanceof ClientClosedException)) {
-                session.isAlive(); // reports a loss first, because logging may block
-                LOG.log(Level.WARNING, "the keepalive of session " + session.id + " failed: " + e);
-            }
-            return false;
         }
     }
 

@@ -75,7 +75,7 @@ final class SharedReceives implements Coalescer.Operation<Receiver, List<JsonObj
 
     private List<JsonObject> receiveAvailable(Receiver receiver) throws InterruptedException {
         receiver.deadline.checkInterrupt();
-        if (receiver.max != 1 || !unsupported.isOver()) {
+        if (receiver.max != 1 || receiver.isPrefetch() || !unsupported.isOver()) {
             return sendAlone(receiver, receiver.deadline);
         }
         List<JsonObject> messages;
@@ -119,7 +119,7 @@ final class SharedReceives implements Coalescer.Operation<Receiver, List<JsonObj
                 .min(Comparator.comparingLong(Wait::remainingNanos))
                 .orElse(Wait.of(Duration.ZERO));
         var attempts = new ReceiveAttempts(
-                () -> endpoint.receiveRequest(receipts, Map.of("max", calls.size(), "onePerGroup", true)));
+                false, () -> endpoint.receiveRequest(receipts, Map.of("max", calls.size(), "onePerGroup", true)));
         try {
             return attempts.send(endpoint.cluster(), earliest);
         } catch (ClusterUnavailableException | OutcomeUnknownException e) {

@@ -5,7 +5,6 @@ import io.holdfast.client.Coalescer.Call;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -34,14 +33,9 @@ final class SharedSettlements implements Coalescer.Operation<Settlement, Void> {
     public void sendTogether(List<Call<Settlement, Void>> calls) {
         var ordered = new ArrayList<>(calls);
         ordered.sort(Comparator.comparing(call -> call.item.kind()));
-        var lists = new LinkedHashMap<String, List<Object>>();
-        for (var call : ordered) {
-            lists.computeIfAbsent(call.item.kind().list, name -> new ArrayList<>())
-                    .add(call.item.toBatchItem());
-        }
         SharedBatch.send(
                 endpoint.cluster(),
-                Request.post(endpoint.path("/settle"), lists).inBulkhead("settlements"),
+                endpoint.settleRequest(ordered.stream().map(call -> call.item).toList()),
                 ordered,
                 body -> body.objects("outcomes").stream()
                         .map(item -> result(item.text("outcome")))

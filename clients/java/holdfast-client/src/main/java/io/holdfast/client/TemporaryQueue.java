@@ -115,7 +115,7 @@ public final class TemporaryQueue implements AutoCloseable {
 
     /** Like {@link MessageQueue#prefetch(int, int)}. A gap also discards the messages that are waiting. */
     public Prefetcher prefetch(int messages, int batchSize) {
-        return new Prefetcher(new CurrentQueue(), queues.background, messages, batchSize);
+        return new Prefetcher(new CurrentQueue(), queues.background, context.cluster().limit, messages, batchSize);
     }
 
     private final class CurrentQueue implements PrefetchSource {

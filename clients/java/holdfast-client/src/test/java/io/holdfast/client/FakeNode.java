@@ -163,11 +163,11 @@ public final class FakeNode implements AutoCloseable {
     }
 
     /** Accepts requests without responding, like a paused process. */
-    void freeze() {
+    public void freeze() {
         thawed = new CountDownLatch(1);
     }
 
-    void thaw() {
+    public void thaw() {
         thawed.countDown();
     }
 
@@ -234,6 +234,9 @@ public final class FakeNode implements AutoCloseable {
         }
         if (matches(call, "/messages")) {
             return Answer.json(201, Map.of("id", "0-1"));
+        }
+        if (call.target().contains("/schedules/")) {
+            return Answer.json(200, Map.of("schedule", call.target().replaceAll(".*/", "")));
         }
         if (matches(call, "/cluster")) {
             return Answer.json(200, Map.of("node", "n2", "leader", "n1"));

@@ -357,6 +357,35 @@ class HttpTransportTest {
     }
 
     @Test
+    void internalErrorAlertIsRetriedUntilTheHandshakeSucceeds() throws Exception {
+        try (var client = Holdfast.builder()
+                .nodes("https://" + node.getAuthority())
+                .tls(tls)
+                .build()) {
+            var sent = Waits.async(() -> client.queue("jobs").send(Content.text("a")));
+            accept().getOutputStream().write(new byte[] {21, 3, 3, 0, 2, 2, 80});
+            var secured = tls.getSocketFactory().createSocket(accept(), null, true);
+            respond(secured, "HTTP/1.1 201 OK\r\nHoldfast-Node: n1\r\nContent-Length: 10\r\n\r\n{\"id\":\"7\"}");
+            assertEquals("7", sent.get());
+        }
+    }
+
+    @Test
+    void overlappingAttemptUsesANewConnectionToTheNextAddress() throws Exception {
+        try (var healthy = new FakeNode()) {
+            var ports =
+                    List.of(server.getLocalPort(), URI.create(healthy.address()).getPort());
+            transport = new HttpTransport(
+                    () -> null,
+                    (host, port) -> ports.stream()
+                            .map(each -> new InetSocketAddress(host, each))
+                            .toList());
+            idleConnection();
+            assertTrue(send(change().asOverlappingAttempt(2, "key")).get().isFromNode());
+        }
+    }
+
+    @Test
     void eachAddressOfAHostIsTriedAndAFailedOneLast() throws Exception {
         try (var healthy = new FakeNode()) {
             var ports = List.of(

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.holdfast.client.FakeNode.Answer;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -28,12 +29,17 @@ class OutageTest extends FakeNodeFixture {
     private static final Answer NO_LEADER = Answer.problem(503, "no-leader");
 
     private List<Callable<?>> waits(Duration time) {
+        var waits = new ArrayList<>(lockWaits(time));
+        waits.add(() -> holdfast.queue("jobs").receive(1, time));
+        return waits;
+    }
+
+    private List<Callable<?>> lockWaits(Duration time) {
         return List.of(
                 () -> lock.tryLock(time, null),
                 () -> holdfast.locks().acquire("other", LockOptions.waiting(time)),
                 () -> holdfast.semaphore("db").tryAcquire(1, time),
-                () -> holdfast.election("scheduler").tryCampaign("", time),
-                () -> holdfast.queue("jobs").receive(1, time));
+                () -> holdfast.election("scheduler").tryCampaign("", time));
     }
 
     private void beginOutage(String kind) {
@@ -51,7 +57,9 @@ class OutageTest extends FakeNodeFixture {
     @ValueSource(strings = {"stopped", "frozen", "frozen with a session"})
     void timedWaitsEndNearTheirDeadline(String outage) {
         beginOutage(outage);
-        for (var result : waits(SHORT).stream().map(Waits::async).toList()) {
+        // A receive that may have reached a node is retried beyond its wait.
+        var waits = outage.equals("stopped") ? waits(SHORT) : lockWaits(SHORT);
+        for (var result : waits.stream().map(Waits::async).toList()) {
             var failure = assertThrows(ExecutionException.class, () -> result.get(10, TimeUnit.SECONDS))
                     .getCause();
             assertTrue(

@@ -8,6 +8,7 @@ import io.holdfast.client.PublicOperations.Action;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** The {@link PublicOperations} of a {@link Prefetcher}. Its polls are short, so a busy machine may need several. */
@@ -25,13 +26,21 @@ final class PrefetchOperations {
                             () -> assertEquals(1, prefetcher.receive(HOUR).size())),
                     () -> {});
         });
-        tests.put("Prefetcher.acknowledge(ReceivedMessage)", c -> {
-            var prefetcher = prefetcher(c);
-            var message = Waits.whenAvailable(() -> prefetcher.receive(HOUR)).get(0);
-            c.attempts(() -> prefetcher.acknowledge(message), () -> messages(c).size() == MESSAGES - 1);
-        });
+        tests.put(
+                "Prefetcher.acknowledge(ReceivedMessage)",
+                acknowledges((prefetcher, batch) -> prefetcher.acknowledge(batch.get(0))));
+        tests.put("Prefetcher.acknowledgeAll(List)", acknowledges(Prefetcher::acknowledgeAll));
         tests.put("Prefetcher.stop()", releases(Prefetcher::stop));
         tests.put("Prefetcher.close()", releases(Prefetcher::close));
+        tests.put("Prefetcher.close(Duration)", releases(prefetcher -> prefetcher.close(HOUR)));
+    }
+
+    private static Action<ProxiedClient> acknowledges(BiConsumer<Prefetcher, List<ReceivedMessage>> call) {
+        return c -> {
+            var prefetcher = prefetcher(c);
+            var batch = Waits.whenAvailable(() -> prefetcher.receive(HOUR));
+            c.attempts(() -> call.accept(prefetcher, batch), () -> messages(c).size() == MESSAGES - 1);
+        };
     }
 
     private static Action<ProxiedClient> releases(Consumer<Prefetcher> end) {

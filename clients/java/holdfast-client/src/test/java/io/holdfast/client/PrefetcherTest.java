@@ -15,9 +15,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PrefetcherTest extends FakeNodeFixture {
 
@@ -176,6 +180,111 @@ class PrefetcherTest extends FakeNodeFixture {
             holdfast.close();
             eventually(() -> receive.get().getMessage().contains("closed"));
         }
+    }
+
+    private static Map<String, ?> redelivered(String id) {
+        return Map.of("id", id, "receipt", id, "attempt", 2);
+    }
+
+    private List<String> starts() {
+        return node.calls.stream()
+                .filter(call -> call.header("Prefer").equals("start"))
+                .map(FakeNode.Call::text)
+                .toList();
+    }
+
+    private void answerStarts(Function<String, Answer> answer) {
+        node.on("/settle", call -> call.header("Prefer").equals("start") ? answer.apply(call.text()) : null);
+    }
+
+    private static Answer outcome(String outcome) {
+        return Answer.json(200, Map.of("outcomes", List.of(Map.of("outcome", outcome))));
+    }
+
+    @Test
+    void onlyARedeliveredMessageIsStartedAndAcknowledgedInTheForeground() throws InterruptedException {
+        answerStarts(start -> outcome("done"));
+        deliver(message("a"), redelivered("b"), redelivered("c"));
+        try (var prefetcher = jobs.prefetch(2)) {
+            prefetcher.receive(HOUR);
+            assertEquals(List.of(), starts());
+
+            var second = prefetcher.receive(HOUR).get(0);
+            assertEquals(1, starts().size());
+            assertTrue(starts().get(0).contains("\"b\"") && !starts().get(0).contains("\"c\""));
+            prefetcher.acknowledge(second);
+            assertTrue(second.isSettled());
+        }
+        assertEquals("base64, requeue, prefetch", node.calls.get(0).header("Prefer"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stale", "unknown"})
+    void messageWhoseStartIsNotConfirmedIsSkipped(String outcome) throws InterruptedException {
+        answerStarts(start -> outcome(outcome));
+        deliver(redelivered("a"), message("b"));
+        try (var prefetcher = jobs.prefetch(2)) {
+            assertEquals("b", prefetcher.receive(HOUR).get(0).id());
+        }
+    }
+
+    @Test
+    void messageWhoseStartFailsIsReleased() {
+        answerStarts(start -> Answer.problem(403, "forbidden"));
+        deliver(redelivered("a"));
+        try (var prefetcher = jobs.prefetch(2)) {
+            assertThrows(NotAllowedException.class, () -> prefetcher.receive(HOUR));
+            eventually(() -> wasSent("releases", "\"a\""));
+        }
+    }
+
+    @Test
+    void withoutProgressTheWaitingMessagesAreReleasedAndNoMoreAreReceived() throws InterruptedException {
+        var visibility = Duration.ofMillis(500);
+        deliver(message("a"), message("b", visibility));
+        try (var prefetcher = jobs.prefetch(5)) {
+            prefetcher.receive(HOUR);
+            eventually(() -> wasSent("releases", "\"b\""));
+
+            deliver(message("c"));
+            Waits.sleep(visibility.toMillis());
+            assertEquals(1, responses.size());
+            assertEquals("c", prefetcher.receive(HOUR).get(0).id());
+        }
+    }
+
+    @Test
+    void slowClusterGetsLargerBatchesInsteadOfMoreRequests() throws InterruptedException {
+        var ids = IntStream.range(0, 30).mapToObj(number -> "m" + number).toList();
+        deliver(ids.stream().map(PrefetcherTest::message).toArray(Map[]::new));
+        try (var prefetcher = jobs.prefetch(40)) {
+            var first = prefetcher.receive(HOUR);
+            node.freeze();
+            node.calls.clear();
+            prefetcher.acknowledgeAll(first);
+            for (int left = ids.size() - 1; left > 0; left--) {
+                Waits.sleep(60);
+                prefetcher.acknowledgeAll(prefetcher.receive(HOUR));
+            }
+            assertTrue(node.calls.size() <= 2, node.calls.size() + " requests");
+            node.thaw();
+            eventually(() -> ids.stream().allMatch(this::wasAcknowledged));
+        }
+    }
+
+    @Test
+    void closeEndsWithItsTimeoutIfTheClusterIsSilent() throws InterruptedException {
+        deliver(message("a"), message("b"));
+        var prefetcher = jobs.prefetch(5);
+        var message = prefetcher.receive(HOUR).get(0);
+        node.freeze();
+        prefetcher.acknowledge(message);
+
+        prefetcher.close(Duration.ofMillis(200));
+
+        assertFalse(message.isSettled());
+        node.thaw();
+        eventually(() -> wasSent("releases", "\"b\""));
     }
 
     @Test

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Relays connections to a node on loopback. Once it is cut, it discards all bytes, but keeps the connections open. */
-final class TcpRelay implements AutoCloseable {
+public final class TcpRelay implements AutoCloseable {
 
     private final ServerSocket listener = new ServerSocket(Ports.next(), 500, InetAddress.getLoopbackAddress());
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private volatile boolean isCut;
 
-    TcpRelay(String node) throws IOException {
+    public TcpRelay(String node) throws IOException {
         this(node, 0);
     }
 
@@ -62,12 +62,17 @@ final class TcpRelay implements AutoCloseable {
         return sockets.size() / 2;
     }
 
-    String address() {
+    public String address() {
         return "http://127.0.0.1:" + listener.getLocalPort();
     }
 
-    void cut() {
+    public void cut() {
         isCut = true;
+    }
+
+    /** Relays again. The bytes that were discarded stay lost. */
+    public void heal() {
+        isCut = false;
     }
 
     @Override

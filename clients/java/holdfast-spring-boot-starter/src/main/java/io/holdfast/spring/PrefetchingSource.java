@@ -34,7 +34,7 @@ final class PrefetchingSource implements ListenerSource {
             throws InterruptedException {
         var existing = prefetcher;
         var shared = existing == null ? keepFirst(queue.prefetch(prefetch, max)) : existing;
-        done.forEach(shared::acknowledge);
+        shared.acknowledgeAll(done);
         return queue.withDeclarations(() -> shared.receive(wait));
     }
 

@@ -124,6 +124,16 @@ class ServerTest {
         }
     }
 
+    @Nested
+    @TestInstance(TestInstance.Lifecycle.PER_METHOD)
+    class Crashes extends WorkerCrashContract {
+
+        @Override
+        TestNode node() {
+            return node;
+        }
+    }
+
     /** The tests that ShedLock publishes for its providers. */
     @Nested
     @Order(Integer.MAX_VALUE)
