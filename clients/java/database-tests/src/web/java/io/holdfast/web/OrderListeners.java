@@ -1,5 +1,6 @@
 package io.holdfast.web;
 
+import io.holdfast.client.ReceivedMessage;
 import io.holdfast.spring.QueueListener;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -23,8 +24,10 @@ class OrderListeners {
     record AfterCommit(Runnable action) {}
 
     private final JdbcTemplate jdbc;
+    private final Wallets wallets;
 
-    OrderListeners(JdbcTemplate jdbc) {
+    OrderListeners(JdbcTemplate jdbc, Wallets wallets) {
+        this.wallets = wallets;
         this.jdbc = jdbc;
         jdbc.execute("CREATE TABLE web_work (name text)");
     }
@@ -57,6 +60,14 @@ class OrderListeners {
         work(name);
         SEEN.add(name);
         new CountDownLatch(1).await();
+    }
+
+    /** Only the flush of the commit updates the row. */
+    @QueueListener(value = "web-debit", timeout = "3s")
+    @Transactional
+    void debit(long wallet, ReceivedMessage message) {
+        wallets.findById(wallet).orElseThrow().cents++;
+        SEEN.add(message);
     }
 
     @QueueListener(value = "web-billing", topic = "web-sales")

@@ -44,6 +44,8 @@ class WebApplicationTest {
                 "--holdfast.client.queues[3].name=web-quotes",
                 "--holdfast.client.queues[4].name=web-slow",
                 "--holdfast.client.queues[5].name=web-out",
+                "--holdfast.client.queues[6].name=web-debit",
+                "--holdfast.client.queues[6].failures-max=1",
                 "--holdfast.client.session.ttl=1m");
     }
 

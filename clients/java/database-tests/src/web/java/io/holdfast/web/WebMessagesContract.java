@@ -181,6 +181,20 @@ abstract class WebMessagesContract {
     }
 
     @Test
+    void listenerThatTimesOutWhileItsFlushWaitsForARowRollsBack() {
+        var wallets = application.getBean(Wallets.class);
+        long id = wallets.save(new Wallet()).id;
+        inTransaction(() -> {
+            jdbc.update("UPDATE wallet SET holder = 'Bob' WHERE id = ?", id);
+            holdfast.queue("web-debit").send(template.message(id));
+            eventually(() -> OrderListeners.SEEN.peek() instanceof ReceivedMessage message && message.isLost());
+            OrderListeners.SEEN.clear();
+        });
+        eventually(() -> stats("web-debit").contains("\"dead\":1"));
+        assertThat(wallets.findById(id).orElseThrow().cents).isZero();
+    }
+
+    @Test
     void deletedQueueIsDeclaredAgainByASend() throws Exception {
         delete("web-out");
         template.send("web-out", "again");

@@ -10,21 +10,31 @@ import org.springframework.transaction.support.AbstractPlatformTransactionManage
 import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.Assert;
 
-/** Observes the transactions of every transaction manager bean, for locks and caches. */
+/** Observes the transactions of every transaction manager bean, for locks, caches and listeners. */
 final class TransactionObserver implements BeanPostProcessor {
 
-    private record Start(long nanos) implements TransactionSynchronization {
+    /** @param invocation the listener whose interrupt rolls the transaction back, if any */
+    private record Start(long nanos, @Nullable ListenerInvocation invocation) implements TransactionSynchronization {
 
-        Start() {
-            this(System.nanoTime());
+        /** A transaction that begins after the listener has handled its interrupt may commit, to save progress. */
+        static Start now() {
+            var invocation = ListenerInvocation.current();
+            boolean hasHandledInterrupt = invocation != null
+                    && invocation.isAborted()
+                    && !Thread.currentThread().isInterrupted();
+            return new Start(System.nanoTime(), hasHandledInterrupt ? null : invocation);
+        }
+
+        static Start ofActive() {
+            return Transactions.synchronization(Start.class, any -> true, Start::now);
         }
     }
 
     /** Returns when the active transaction began or, if its manager is not a bean, when it first called this method. */
     static long startNanos() {
-        return Transactions.synchronization(Start.class, any -> true, Start::new)
-                .nanos();
+        return Start.ofActive().nanos();
     }
 
     /** Spring Boot would add a listener bean only to the managers that it configures itself. */
@@ -48,23 +58,33 @@ final class TransactionObserver implements BeanPostProcessor {
         @Override
         public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
             if (failure == null && transaction.isNewTransaction() && Transactions.isActive()) {
-                TransactionSynchronizationManager.registerSynchronization(new Start());
+                TransactionSynchronizationManager.registerSynchronization(Start.now());
                 FinishedTransaction.observe(transaction);
-                InterruptGuard.register();
             }
         }
 
-        /** Runs after all synchronizations. The flush can wait for rows, so the locks are checked after it. */
+        /** Runs after all synchronizations. The flush can wait for rows, so locks and deliveries are checked after it. */
         @Override
         public void beforeCommit(TransactionExecution transaction) {
-            if (transaction.isNewTransaction() && HeldLock.existsOnThread()) {
-                if (LockScope.HAS_HIBERNATE
-                        && manager instanceof ResourceTransactionManager resources
-                        && transaction instanceof TransactionStatus status) {
-                    PersistenceContexts.flush(resources, status);
-                }
-                HeldLock.requireAllHeld();
+            if (!transaction.isNewTransaction()) {
+                return;
             }
+            var invocation = Transactions.isActive() && !transaction.isReadOnly()
+                    ? Start.ofActive().invocation()
+                    : null;
+            if (invocation == null && !HeldLock.existsOnThread()) {
+                return;
+            }
+            if (LockScope.HAS_HIBERNATE
+                    && manager instanceof ResourceTransactionManager resources
+                    && transaction instanceof TransactionStatus status) {
+                PersistenceContexts.flush(resources, status);
+            }
+            HeldLock.requireAllHeld();
+            // The message is redelivered, so a commit would apply its work twice, or keep an incomplete part of it.
+            Assert.state(
+                    invocation == null || !invocation.isAborted(),
+                    "the transaction is rolled back, because its queue listener was stopped or its delivery has ended");
         }
 
         @Override
