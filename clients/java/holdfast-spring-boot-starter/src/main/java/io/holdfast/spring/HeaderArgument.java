@@ -2,6 +2,7 @@ package io.holdfast.spring;
 
 import io.holdfast.client.ReceivedMessage;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
@@ -28,6 +29,9 @@ final class HeaderArgument implements ListenerArgument {
     private final MethodParameter parameter;
     private final HandlerMethodArgumentResolver resolver;
 
+    /** Empty if the parameter takes all headers. */
+    private final String name;
+
     static boolean supports(MethodParameter parameter) {
         return parameter.hasParameterAnnotation(Header.class)
                 || parameter.hasParameterAnnotation(Headers.class)
@@ -38,7 +42,8 @@ final class HeaderArgument implements ListenerArgument {
         this.parameter = parameter;
         var header = parameter.getParameterAnnotation(Header.class);
         Assert.isTrue(header != null || ALL_HEADERS.supportsParameter(parameter), "@Headers requires a Map");
-        resolver = header == null ? ALL_HEADERS : resolverFor(header, parameter, beans);
+        name = header == null ? "" : nameOf(header, parameter, beans);
+        resolver = header == null ? ALL_HEADERS : resolverFor(name, parameter, beans);
         if (header == null || !header.required() || !header.defaultValue().equals(ValueConstants.DEFAULT_NONE)) {
             try {
                 resolve(new MessageHeaderAccessor().getMessageHeaders());
@@ -48,10 +53,29 @@ final class HeaderArgument implements ListenerArgument {
         }
     }
 
-    private static AttributeResolver resolverFor(
-            Header header, MethodParameter parameter, ConfigurableBeanFactory beans) {
+    /** Converts the value if this parameter takes the header, so that a conversion that always fails is found at startup. */
+    void requireConvertible(String header, String value) {
+        if (header.equalsIgnoreCase(name)) {
+            try {
+                resolve(new MessageHeaders(Map.of(name, value)));
+            } catch (Exception e) {
+                throw new IllegalArgumentException(
+                        "the header " + header + " has values such as " + value + ", which cannot be converted to "
+                                + parameter.getGenericParameterType().getTypeName()
+                                + "; declare a type that fits, or String",
+                        e);
+            }
+        }
+    }
+
+    private static String nameOf(Header header, MethodParameter parameter, ConfigurableBeanFactory beans) {
         var name = header.name().isEmpty() ? parameter.getParameterName() : Placeholders.evaluate(header.name(), beans);
         Assert.isTrue(name != null, "@Header must have a name, unless the class is compiled with -parameters");
+        return name;
+    }
+
+    private static AttributeResolver resolverFor(
+            String name, MethodParameter parameter, ConfigurableBeanFactory beans) {
         var conversions = Objects.requireNonNullElseGet(
                 beans.getConversionService(), ApplicationConversionService::getSharedInstance);
         Class<?> source = QueueHeaders.RECEIVED_MESSAGE.equals(name) ? ReceivedMessage.class : String.class;

@@ -49,7 +49,8 @@ public final class HoldfastQueueAutoConfiguration {
         rejectUnknown(environment, "holdfast.client.listeners", Bindable.mapOf(String.class, ListenerOverrides.class));
         var scanner = new ListenerScanner(beans, queues, properties.listeners(), events);
         var registry = observations.getIfUnique(() -> ObservationRegistry.NOOP);
-        return new QueueListeners(scanner, queues, registry, properties);
+        boolean isPartial = environment.getProperty("holdfast.test.partial-context", Boolean.class, false);
+        return new QueueListeners(scanner, queues, registry, properties, isPartial);
     }
 
     @Bean

@@ -3,12 +3,19 @@ package io.holdfast.spring;
 import io.holdfast.client.MessageQueue;
 import io.holdfast.client.Prefetcher;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link QueueListener} method with its effective settings. */
+/**
+ * A {@link QueueListener} method with its effective settings.
+ *
+ * @param queue empty for a temporary subscription
+ */
 record ListenerEndpoint(
         String id,
+        String queue,
+        List<ScheduleDeclaration> schedules,
         Function<StartupDeadline, ListenerSource.Direct> sources,
         int concurrency,
         int batch,

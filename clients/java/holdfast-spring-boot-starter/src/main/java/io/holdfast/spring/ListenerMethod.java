@@ -92,6 +92,20 @@ final class ListenerMethod {
         return ResolvableType.forClassWithGenerics(type.toClass(), arguments.toArray(ResolvableType[]::new));
     }
 
+    /** @throws IllegalArgumentException if a parameter cannot hold the headers of the schedule's messages */
+    void requireAccepts(ScheduleDeclaration schedule) {
+        for (var argument : arguments) {
+            if (argument instanceof HeaderArgument header) {
+                schedule.sampleAttributes().forEach(header::requireConvertible);
+            }
+        }
+    }
+
+    /** Returns whether both are the same method, possibly of different beans. */
+    boolean isSameAs(ListenerMethod other) {
+        return method.equals(other.method);
+    }
+
     /**
      * Invokes the method, returns its result, and propagates any exception that it throws.
      *

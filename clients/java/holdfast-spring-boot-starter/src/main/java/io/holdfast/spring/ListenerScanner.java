@@ -97,21 +97,26 @@ final class ListenerScanner {
             RollbackCheck.inspect(method, type.toClass(), beans);
         }
         var invoker = new ListenerMethod(bean, type, method, isBatch, beans, queues, mapper.get());
-        for (var schedule : ScheduleDeclaration.of(method, beans)) {
+        var schedules = ScheduleDeclaration.of(method, beans);
+        for (var schedule : schedules) {
             Assert.isTrue(!isTemporary, "a schedule requires a named queue");
+            if (schedule.isEnabled()) {
+                invoker.requireAccepts(schedule);
+            }
             queues.declareSchedule(queue, schedule);
         }
         if (isTemporary) {
             Runnable onGap = () -> events.publishEvent(new SubscriptionGapEvent(id, topic));
             Function<StartupDeadline, ListenerSource.Direct> sources =
                     deadline -> new TemporarySubscription(queues.topic(topic), patterns, concurrency, onGap, deadline);
-            return new ListenerEndpoint(id, sources, concurrency, batch, prefetch, timeout, invoker);
+            return new ListenerEndpoint(id, queue, schedules, sources, concurrency, batch, prefetch, timeout, invoker);
         }
         var source = new ListenerSource.Durable(queues.resolve(queue), queues);
         if (!topic.isEmpty()) {
             queues.declareSubscription(queue, topic, patterns);
         }
-        return new ListenerEndpoint(id, deadline -> source, concurrency, batch, prefetch, timeout, invoker);
+        return new ListenerEndpoint(
+                id, queue, schedules, deadline -> source, concurrency, batch, prefetch, timeout, invoker);
     }
 
     /** The type arguments of a bean such as {@code new Importer<Order>()} are known only from its factory method. */

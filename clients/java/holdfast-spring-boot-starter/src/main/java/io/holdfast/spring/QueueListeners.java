@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.SmartLifecycle;
@@ -31,7 +32,14 @@ final class QueueListeners
     private final QueueResolver queues;
     private final ObservationRegistry observations;
     private final HoldfastClientProperties properties;
+
+    /** Whether a test has loaded only some beans, so that the properties may name listeners that are absent. */
+    private final boolean isPartialContext;
+
     private final Map<String, List<ListenerEndpoint>> endpoints = new TreeMap<>();
+
+    /** By queue. Temporary subscriptions have no schedules, so they can share one. */
+    private final Map<String, ScheduleRouter> routers = new TreeMap<>();
 
     /** Includes workers that are still stopping, so that a shutdown waits for them too. */
     private final List<QueueWorker> workers = new CopyOnWriteArrayList<>();
@@ -48,7 +56,9 @@ final class QueueListeners
             ListenerScanner scanner,
             QueueResolver queues,
             ObservationRegistry observations,
-            HoldfastClientProperties properties) {
+            HoldfastClientProperties properties,
+            boolean isPartialContext) {
+        this.isPartialContext = isPartialContext;
         this.scanner = scanner;
         this.queues = queues;
         this.observations = observations;
@@ -64,6 +74,12 @@ final class QueueListeners
     private synchronized void register(List<ListenerEndpoint> found) {
         for (var endpoint : found) {
             endpoints.computeIfAbsent(endpoint.id(), id -> new ArrayList<>()).add(endpoint);
+        }
+        found.stream()
+                .collect(Collectors.groupingBy(ListenerEndpoint::queue))
+                .forEach((queue, competing) -> routers.put(queue, new ScheduleRouter(competing, this::isRunning)));
+        if (isPartialContext) {
+            return;
         }
         for (var id : properties.listeners().keySet()) {
             Assert.state(
@@ -90,8 +106,9 @@ final class QueueListeners
                         .anyMatch(Boolean.TRUE::equals);
     }
 
+    /** Holds the monitor, so that no worker considers a listener stopped that is just about to start. */
     @Override
-    public void start() {
+    public synchronized void start() {
         // If no listener starts automatically, the application itself has made this call.
         boolean byDefault = properties.listener().autoStartup() || !isAutoStartup();
         for (var id : ids()) {
@@ -120,7 +137,8 @@ final class QueueListeners
         for (var endpoint : endpoints.get(id)) {
             var source = endpoint.open(deadline);
             for (int number = 1; number <= endpoint.concurrency(); number++) {
-                var worker = new QueueWorker(endpoint, source, observations, number, () -> stop(id));
+                var worker = new QueueWorker(
+                        endpoint, routers.get(endpoint.queue()), source, observations, number, () -> stop(id));
                 workers.add(worker);
                 started.add(worker);
                 worker.startAfter(predecessors);

@@ -10,7 +10,7 @@ import java.lang.annotation.Target;
 
 /**
  * Declares a schedule for the queue of a {@link QueueListener} method. The cluster sends one message per occurrence, and
- * one instance of the application processes it.
+ * one instance of the application passes it to this method, even if the queue has other listener methods.
  *
  * <p>The schedule is created or replaced at startup, and a missing queue is created. A paused schedule stays paused.
  * Removing or renaming the declaration does not delete the schedule. All strings may contain placeholders.

@@ -24,14 +24,15 @@ final class QueueWorker implements Runnable {
 
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-    private final String listenerId;
+    private final ListenerEndpoint endpoint;
+    private final ScheduleRouter router;
     private final ListenerSource queue;
-    private final int batch;
-    private final ListenerMethod method;
     private final ObservationRegistry observations;
     private final Runnable stopListener;
     private final Thread thread;
-    private final Duration timeout;
+
+    /** The method that has the current message, which is that of another listener for the occurrences of its schedules. */
+    private volatile ListenerMethod method;
 
     private List<QueueWorker> predecessors = List.of();
     private long receivedNanos;
@@ -50,13 +51,13 @@ final class QueueWorker implements Runnable {
 
     QueueWorker(
             ListenerEndpoint endpoint,
+            ScheduleRouter router,
             ListenerSource queue,
             ObservationRegistry observations,
             int number,
             Runnable stopListener) {
-        listenerId = endpoint.id();
-        batch = endpoint.batch();
-        timeout = endpoint.timeout();
+        this.endpoint = endpoint;
+        this.router = router;
         method = endpoint.method();
         this.queue = queue;
         this.observations = observations;
@@ -71,7 +72,7 @@ final class QueueWorker implements Runnable {
     }
 
     String listenerId() {
-        return listenerId;
+        return endpoint.id();
     }
 
     /** Returns the current fault, if any. A worker that the application has stopped is not expected to receive. */
@@ -143,12 +144,19 @@ final class QueueWorker implements Runnable {
             var messages = receive();
             receivedNanos = System.nanoTime();
             messages.forEach(this::keepHidden);
-            process(messages, processed -> done = processed);
+            if (messages.stream()
+                    .allMatch(message -> router.route(endpoint, message).equals(Optional.of(endpoint)))) {
+                process(endpoint, messages, processed -> done = processed);
+            } else {
+                processEach(messages);
+                method = endpoint.method();
+            }
         }
         acknowledge(done);
     }
 
     private void keepHidden(ReceivedMessage message) {
+        var timeout = router.route(endpoint, message).orElse(endpoint).timeout();
         if (timeout == null) {
             message.keepHidden(() -> abandon(message));
         } else {
@@ -161,7 +169,7 @@ final class QueueWorker implements Runnable {
         done = List.of();
         try {
             try {
-                var messages = queue.acknowledgeAndReceive(processed, batch, POLL);
+                var messages = queue.acknowledgeAndReceive(processed, endpoint.batch(), POLL);
                 fault = null;
                 if (queue.acknowledgesInBackground()) {
                     return messages;
@@ -193,18 +201,20 @@ final class QueueWorker implements Runnable {
      *
      * @param onSuccess acknowledges the messages
      */
-    private boolean process(List<ReceivedMessage> messages, Consumer<List<ReceivedMessage>> onSuccess) {
+    private boolean process(
+            ListenerEndpoint target, List<ReceivedMessage> messages, Consumer<List<ReceivedMessage>> onSuccess) {
         if (isStopping || messages.isEmpty()) {
             messages.forEach(message -> settle(message, message::release));
             return false;
         }
+        method = target.method();
         var running = ListenerInvocation.begin(messages);
         invocation = running;
         Throwable problem = null;
         try (running) {
             // This check follows the assignment, so that a loss is either seen here or interrupts the method.
             if (messages.stream().anyMatch(ReceivedMessage::isLost)) {
-                messages.forEach(this::returnLost);
+                messages.forEach(message -> returnLost(message, target.timeout()));
                 return false;
             }
             observation(messages).observeChecked(() -> {
@@ -221,7 +231,7 @@ final class QueueWorker implements Runnable {
         Thread.interrupted();
         if (running.wasLost()) {
             LOG.warn("{} has ended after its delivery; {} will be redelivered", method, unsettled(messages), problem);
-            unsettled(messages).forEach(this::returnLost);
+            unsettled(messages).forEach(message -> returnLost(message, target.timeout()));
             return false;
         }
         var unsettled = unsettled(messages);
@@ -244,7 +254,7 @@ final class QueueWorker implements Runnable {
         return problem == null && unsettled.size() == messages.size();
     }
 
-    /** Retries a batch message by message. After a failure or loss, the later messages of that group are released. */
+    /** Processes messages one by one. After a failure or loss, the later messages of that group are released. */
     private void processEach(List<ReceivedMessage> messages) {
         var failed = new HashSet<String>();
         for (var message : messages) {
@@ -253,13 +263,26 @@ final class QueueWorker implements Runnable {
                 if (failed.contains(message.group())) {
                     settle(message, message::release);
                 } else {
-                    isDone = process(List.of(message), this::acknowledge);
+                    isDone = processAlone(message);
                 }
             }
             if (!isDone && !message.group().isEmpty()) {
                 failed.add(message.group());
             }
         }
+    }
+
+    private boolean processAlone(ReceivedMessage message) {
+        var target = router.route(endpoint, message);
+        if (target.isPresent() || isStopping) {
+            return process(target.orElse(endpoint), List.of(message), this::acknowledge);
+        }
+        // Not a dead letter at once, because another instance or a later version of the application may have the
+        // method.
+        var reason = "no running listener method has declared the message's schedule, and none is without a schedule";
+        LOG.warn("Failing {}: {}; start or add such a listener, or delete the schedule", message, reason);
+        settle(message, () -> message.fail(reason));
+        return false;
     }
 
     /** Creates the observation of an invocation. A single message continues the sender's trace. */
@@ -317,7 +340,7 @@ final class QueueWorker implements Runnable {
     }
 
     /** Returns a lost message to the queue, which may not have redelivered it yet. Only a timeout counts as a failure. */
-    private void returnLost(ReceivedMessage message) {
+    private void returnLost(ReceivedMessage message, Duration timeout) {
         if (timeout != null && System.nanoTime() - receivedNanos >= timeout.toNanos()) {
             settle(message, () -> message.fail(method + " exceeded its timeout of " + timeout.toMillis() + " ms"));
         } else {

@@ -9,6 +9,7 @@ import io.holdfast.client.ScheduleSettings;
 import java.lang.reflect.Method;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +21,9 @@ import org.springframework.util.Assert;
 
 /** A {@link QueueSchedule} whose placeholders are resolved. */
 record ScheduleDeclaration(String name, ScheduleSettings settings, String body) {
+
+    /** The attribute with which a message names its schedule. */
+    static final String ATTRIBUTE = "schedule";
 
     private static final Logger LOG = LoggerFactory.getLogger(ScheduleDeclaration.class);
     private static final ScheduleSettings DISABLED = ScheduleSettings.cron(Scheduled.CRON_DISABLED);
@@ -58,6 +62,15 @@ record ScheduleDeclaration(String name, ScheduleSettings settings, String body) 
         }
     }
 
+    boolean isEnabled() {
+        return !settings.equals(DISABLED);
+    }
+
+    /** Returns attributes like those of an occurrence. */
+    Map<String, String> sampleAttributes() {
+        return Map.of(ATTRIBUTE, name, "scheduled-at", "2030-01-31T08:00:00Z");
+    }
+
     /** Defines the schedule. The queue is created only if it is missing, because that needs a higher role. */
     void define(MessageQueue queue, Runnable createQueue) {
         try {
@@ -73,7 +86,7 @@ record ScheduleDeclaration(String name, ScheduleSettings settings, String body) 
 
     /** A disabled declaration deletes nothing, because other instances may have enabled it. */
     private void applyTo(MessageQueue queue) {
-        if (!settings.equals(DISABLED)) {
+        if (isEnabled()) {
             queue.schedule(name, settings, Message.of(Content.jsonText(body)));
             return;
         }

@@ -15,8 +15,12 @@ import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
@@ -74,6 +78,36 @@ class DeclarationsTest {
     static class UnconvertibleHeader {
         @QueueListener("q")
         void on(@Header("a") Runnable a) {}
+    }
+
+    @Refused("cannot be converted to java.time.LocalDate")
+    static class ScheduledDate {
+        @QueueListener("q")
+        @QueueSchedule(name = "nightly", every = "1h")
+        void on(@Header("scheduled-at") LocalDate day) {}
+    }
+
+    @Refused("cannot be converted to java.util.Optional<java.util.Date>")
+    static class OptionalScheduledDate {
+        @QueueListener("q")
+        @QueueSchedule(name = "nightly", every = "1h")
+        void on(@Header("Scheduled-At") Optional<Date> time) {}
+    }
+
+    @Refused("values such as nightly")
+    static class NumberedSchedule {
+        @QueueListener("q")
+        @QueueSchedule(name = "nightly", every = "1h")
+        void on(@Header("schedule") int schedule) {}
+    }
+
+    static class SuitableScheduleHeaders {
+        @QueueListener("q")
+        @QueueSchedule(name = "nightly", every = "1h")
+        void on(@Header("scheduled-at") OffsetDateTime time, @Header("schedule") String schedule) {}
+
+        @QueueListener("without-schedule")
+        void on(@Header("scheduled-at") LocalDate day) {}
     }
 
     @Refused("many")
@@ -260,6 +294,13 @@ class DeclarationsTest {
                         .hasMessageContainingAll(
                                 bean.getSimpleName(),
                                 bean.getAnnotation(Refused.class).value()));
+    }
+
+    @Test
+    void headersAreCheckedOnlyAgainstTheSchedulesOfTheirMethod() {
+        application
+                .withBean(SuitableScheduleHeaders.class)
+                .run(context -> assertThat(context).hasNotFailed());
     }
 
     @Test

@@ -1,0 +1,151 @@
+package io.holdfast.spring;
+
+import static io.holdfast.client.Waits.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.holdfast.client.FakeNode;
+import io.holdfast.client.FakeNode.Answer;
+import io.holdfast.client.ReceivedMessage;
+import io.holdfast.client.Waits;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+/** Tests queues that have schedules and several listener methods. */
+@Timeout(180)
+class ScheduleRouterTest {
+
+    record Scheduled(Queue<String> calls) {
+
+        @QueueListener(value = "jobs", id = "refresh")
+        @QueueSchedule(name = "refresh", every = "1s")
+        void refresh(ReceivedMessage message) {
+            calls.add("refresh for " + message.id());
+        }
+
+        @QueueListener(value = "jobs", id = "purge", timeout = "${purge.timeout:1h}")
+        @QueueSchedule(name = "purge", cron = "0 0 3 1 7 *")
+        void purge(ReceivedMessage message) {
+            calls.add("purge for " + message.id());
+            Waits.sleep(message.id().startsWith("hanging") ? 600_000 : 0);
+        }
+    }
+
+    record Plain(Queue<String> calls) {
+
+        @QueueListener(value = "jobs", id = "plain", batch = 5)
+        void work(List<ReceivedMessage> messages) {
+            messages.forEach(message -> calls.add("work for " + message.id()));
+        }
+    }
+
+    static class SecondPurge {
+        @QueueListener("jobs")
+        @QueueSchedule(name = "purge", cron = "0 0 3 1 7 *")
+        void purgeFiles() {}
+    }
+
+    @AutoClose
+    private final FakeNode node = new FakeNode();
+
+    private final Queue<String> calls = new ConcurrentLinkedQueue<>();
+    private final Queue<Map<String, ?>> ready = new ConcurrentLinkedQueue<>();
+    private final ApplicationContextRunner application =
+            Applications.connectedTo(node.address()).withBean(Scheduled.class, () -> new Scheduled(calls));
+
+    ScheduleRouterTest() throws IOException {}
+
+    /** Delivers as many messages as a receive requests. */
+    @BeforeEach
+    void serveQueue() {
+        for (var operation : List.of("/receive", "/settle")) {
+            node.on(operation, call -> {
+                Waits.sleep(20);
+                int max = call.text().contains("\"max\":5") ? 5 : call.text().contains("\"max\"") ? 1 : 0;
+                var messages = Stream.generate(ready::poll)
+                        .limit(max)
+                        .filter(Objects::nonNull)
+                        .toList();
+                return Answer.json(200, Map.of("messages", messages));
+            });
+        }
+    }
+
+    private void send(String id, String schedule) {
+        var attributes = schedule.isEmpty() ? Map.of() : Map.of("schedule", schedule);
+        ready.add(Map.of("id", id, "receipt", id, "attributes", attributes));
+    }
+
+    private String failureOf(String id) {
+        Callable<Optional<String>> failure = () -> node.calls.stream()
+                .map(call -> call.target() + call.text())
+                .filter(request -> request.contains(id) && request.contains("reason"))
+                .findFirst();
+        return await().atMost(Duration.ofMinutes(2))
+                .until(failure, Optional::isPresent)
+                .orElseThrow();
+    }
+
+    @Test
+    void eachMessageRunsTheMethodOfItsScheduleOrElseOneWithoutSchedules() {
+        var expected = new ArrayList<String>();
+        for (int number = 0; number < 10; number++) {
+            send("r" + number, "refresh");
+            send("p" + number, "purge");
+            send("w" + number, number % 2 == 0 ? "" : "undeclared");
+            expected.addAll(List.of("refresh for r" + number, "purge for p" + number, "work for w" + number));
+        }
+        application.withBean(Plain.class, () -> new Plain(calls)).run(context -> eventually(() -> calls.size() == 30));
+        assertThat(calls).containsExactlyInAnyOrderElementsOf(expected);
+    }
+
+    @Test
+    void messageWithoutARunningMethodFails() {
+        send("of-nobody", "");
+        send("of-stopped", "purge");
+        application
+                .withPropertyValues("holdfast.client.listeners.purge.auto-startup=false")
+                .run(context -> {
+                    assertThat(failureOf("of-nobody")).contains("no running listener method");
+                    assertThat(failureOf("of-stopped")).contains("no running listener method");
+                });
+        assertThat(calls).isEmpty();
+    }
+
+    @Test
+    void methodKeepsItsTimeoutOnTheThreadOfAnother() {
+        application.withPropertyValues("purge.timeout=2s").run(context -> {
+            send("hanging-1", "purge");
+            send("hanging-2", "purge");
+            assertThat(failureOf("hanging-1")).contains("Scheduled.purge exceeded its timeout");
+            assertThat(failureOf("hanging-2")).contains("Scheduled.purge exceeded its timeout");
+        });
+    }
+
+    @Test
+    void scheduleWithTwoMethodsFailsTheStartup() {
+        Applications.assertStartupFails(
+                application.withBean(SecondPurge.class), "each occurrence runs only one method");
+    }
+
+    @Test
+    void twoBeansMayShareAScheduledMethod() {
+        application
+                .withBean("second", Scheduled.class, () -> new Scheduled(calls))
+                .run(context -> assertThat(context).hasNotFailed());
+    }
+}
