@@ -2,12 +2,15 @@ package io.holdfast.test;
 
 import io.holdfast.client.Holdfast;
 import io.holdfast.spring.HoldfastConnectionDetails;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.test.context.ContextCustomizer;
@@ -29,11 +32,17 @@ record HoldfastContextCustomizer(@Nullable Class<?> owner) implements ContextCus
         var environment = context.getEnvironment();
         var url = NodeProcess.sharedUrl(environment);
         var prefix = "test-" + CONTEXTS.incrementAndGet() + ".";
-        var properties = Map.<String, Object>ofEntries(
+        var properties = new HashMap<String, Object>(Map.ofEntries(
                 Map.entry("holdfast.client.nodes", url),
                 Map.entry(NAME_PREFIX, prefix + environment.getProperty(NAME_PREFIX, "")),
-                Map.entry(QUEUE_PREFIX, prefix + environment.getProperty(QUEUE_PREFIX, "")));
+                Map.entry(QUEUE_PREFIX, prefix + environment.getProperty(QUEUE_PREFIX, ""))));
         environment.getPropertySources().addFirst(new MapPropertySource("holdfastTest", properties));
+        context.addBeanFactoryPostProcessor(beans -> {
+            // The listeners that application.yaml configures may be missing from a slice, or from a list of classes.
+            boolean isWhole = AutoConfigurationPackages.has(beans)
+                    && environment.getProperty(EnableAutoConfiguration.ENABLED_OVERRIDE_PROPERTY, Boolean.class, true);
+            properties.put("holdfast.test.partial-context", !isWhole);
+        });
 
         // Unlike the property, this bean also replaces the application's key, SSL bundle and connection details.
         HoldfastConnectionDetails details = () -> List.of(url);

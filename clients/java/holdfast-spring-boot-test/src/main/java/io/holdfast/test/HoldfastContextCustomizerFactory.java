@@ -17,11 +17,15 @@ final class HoldfastContextCustomizerFactory implements ContextCustomizerFactory
         if (annotation == null) {
             return null;
         }
-        // A nested test uses the beans that were injected into its enclosing instance.
+        return new HoldfastContextCustomizer(annotation.shareContext() ? null : ownerOf(testClass));
+    }
+
+    /** Returns the outermost class, because a nested test uses the beans that were injected into its enclosing instance. */
+    static Class<?> ownerOf(Class<?> testClass) {
         var owner = testClass;
         while (TestContextAnnotationUtils.searchEnclosingClass(owner)) {
             owner = owner.getEnclosingClass();
         }
-        return new HoldfastContextCustomizer(annotation.shareContext() ? null : owner);
+        return owner;
     }
 }

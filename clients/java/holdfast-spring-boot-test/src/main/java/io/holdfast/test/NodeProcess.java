@@ -28,6 +28,8 @@ final class NodeProcess {
     /** The content of the artifact {@code holdfast-test-server}. */
     private static final String BUNDLED_JAR = "/META-INF/holdfast/holdfast.jar";
 
+    private static final String JAR_COPY = "holdfast.jar";
+
     /** @param jar empty for the bundled jar */
     private record Launch(Path javaHome, String jar) {}
 
@@ -56,11 +58,16 @@ final class NodeProcess {
 
     private static String start(Launch launch) {
         try {
-            var node = new NodeProcess(launch, deleteOnExit(Files.createTempDirectory("holdfast-test-")));
+            var directory = deleteOnExit(Files.createTempDirectory("holdfast-test-"));
+            var node = new NodeProcess(launch, directory);
             // Runs after the contexts have released their locks, and before the files are deleted.
             SpringApplication.getShutdownHandlers().add(node::stop);
             LOG.info("Starting a Holdfast node, which logs to {}", node.log);
             var url = node.awaitUrl();
+            // The node runs from extracted files, and a killed JVM would leave the copy behind.
+            if (launch.jar().isEmpty() && !directory.resolve(JAR_COPY).toFile().delete()) {
+                LOG.debug("The copy of the server's jar is in use, and is deleted when this JVM ends");
+            }
             LOG.info("The Holdfast node is ready; its console is at {}/console/", url);
             return url;
         } catch (IOException e) {
@@ -75,7 +82,7 @@ final class NodeProcess {
                         + " built without the server; run \"./mvnw package -Pquick\" in Holdfast's checkout and install"
                         + " the clients again, or set HOLDFAST_JAR to the server's jar");
             }
-            var jar = deleteOnExit(directory.resolve("holdfast.jar"));
+            var jar = deleteOnExit(directory.resolve(JAR_COPY));
             Files.copy(bundled, jar);
             return jar;
         }

@@ -1,16 +1,19 @@
 package io.holdfast.test;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.mock.env.MockEnvironment;
 
-/** Tests starts that fail. The tests that need a running node share the one of the sample. */
+/** Tests starts without a server. The tests that need a running node share the one of the sample. */
 class NodeProcessTest {
 
     @TempDir
@@ -36,5 +39,19 @@ class NodeProcessTest {
         assertThatIllegalStateException()
                 .isThrownBy(() -> start(jar))
                 .withMessageContainingAll("ended before it was ready", "damaged.jar");
+    }
+
+    @Test
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    void copyOfTheBundledJarIsDeletedOnceTheNodeIsReady() throws IOException {
+        Files.writeString(directory.resolve("release"), "JAVA_VERSION=\"25\"\n");
+        var java = Files.createDirectory(directory.resolve("bin")).resolve("java");
+        Files.writeString(java, "#!/bin/sh\ntest -f \"$3\" && echo \"http://127.0.0.1:1 $3\"\n");
+        assertThat(java.toFile().setExecutable(true)).isTrue();
+
+        var output = NodeProcess.sharedUrl(
+                new MockEnvironment().withProperty("holdfast.test.java-home", directory.toString()));
+
+        assertThat(Path.of(output.split(" ", 2)[1])).hasFileName("holdfast.jar").doesNotExist();
     }
 }
