@@ -22,9 +22,6 @@ final class RocksSettings implements AutoCloseable {
      */
     private static final long BODY_FILE_BYTES = 32L << 20;
 
-    /** A compaction reads this much of each blob file at once. Without it, every value that is moved is a disk read. */
-    private static final long BODY_READ_AHEAD_BYTES = 64L << 10;
-
     /** The size of a write buffer: small, so that a snapshot does not wait long for its flush. */
     private static final long BUFFER_BYTES = 8L << 20;
 
@@ -97,7 +94,10 @@ final class RocksSettings implements AutoCloseable {
         options.setMinBlobSize(BODY_BYTES_MIN);
         options.setBlobFileSize(BODY_FILE_BYTES);
         options.setBlobCompressionType(CompressionType.LZ4_COMPRESSION);
-        options.setBlobCompactionReadaheadSize(BODY_READ_AHEAD_BYTES);
+        // A compaction would keep a read-ahead buffer, at least as large as a value, for every blob file that it
+        // visits.
+        // That memory is outside the cache, and would grow with the backlog.
+        options.setBlobCompactionReadaheadSize(0);
         // Enabled until the BlobGarbagePolicy turns it off.
         options.setEnableBlobGarbageCollection(true);
         // Compactions move the values out of the oldest blob files, so this decides how often a long-lived value is
