@@ -28,6 +28,55 @@ tests:
       - {eval_time: 4m, alertname: HoldfastMajorityLost, exp_alerts: []}
       - {eval_time: 8m, alertname: HoldfastNotScraped, exp_alerts: []}
 
+  - name: pods without an address are missing, unlike one that is down or restarts
+    interval: 1m
+    input_series:
+      - series: up{job="holdfast", holdfast_cluster="one", instance="n1"}
+        values: 1x30
+      - series: holdfast_nodes{job="holdfast", holdfast_cluster="one", instance="n1", state="failed"}
+        values: 0x4 1x25
+      - series: up{job="holdfast", holdfast_cluster="one", instance="n2"}
+        values: 1x30
+      - series: holdfast_nodes{job="holdfast", holdfast_cluster="one", instance="n2", state="failed"}
+        values: 0x4 1x25
+      - series: up{job="holdfast", holdfast_cluster="one", instance="n3"}
+        values: 1x4 stale
+      - series: up{job="holdfast", holdfast_cluster="two", instance="n1"}
+        values: 1x30
+      - series: holdfast_nodes{job="holdfast", holdfast_cluster="two", instance="n1", state="failed"}
+        values: 0x4 1x25
+      - series: holdfast_nodes{job="holdfast", holdfast_cluster="two", instance="n1", state="unknown"}
+        values: 0x4 1x25
+      - series: up{job="holdfast", holdfast_cluster="two", instance="n2"}
+        values: 1x4 stale
+      - series: up{job="holdfast", holdfast_cluster="two", instance="n3"}
+        values: 1x4 stale
+      - series: up{job="holdfast", holdfast_cluster="down", instance="n1"}
+        values: 1x30
+      - series: holdfast_nodes{job="holdfast", holdfast_cluster="down", instance="n1", state="failed"}
+        values: 0x4 1x25
+      - series: up{job="holdfast", holdfast_cluster="down", instance="n2"}
+        values: 1x4 0x25
+      - series: up{job="holdfast", holdfast_cluster="restart", instance="n1"}
+        values: 1x30
+      - series: holdfast_nodes{job="holdfast", holdfast_cluster="restart", instance="n1", state="failed"}
+        values: 0x8 1x3 0x17
+      - series: up{job="holdfast", holdfast_cluster="restart", instance="n2"}
+        values: 1x8 stale _x3 1x17
+    alert_rule_test:
+      - {eval_time: 9m, alertname: HoldfastNodeMissing, exp_alerts: []}
+      - eval_time: 12m
+        alertname: HoldfastNodeMissing
+        exp_alerts:
+          - exp_labels: {severity: warning, holdfast_cluster: one}
+            exp_annotations:
+              summary: "Nodes of one that neither respond nor are scraped: 1"
+              runbook: docs/operate/alerts.md#holdfastnodemissing
+          - exp_labels: {severity: warning, holdfast_cluster: two}
+            exp_annotations:
+              summary: "Nodes of two that neither respond nor are scraped: 2"
+              runbook: docs/operate/alerts.md#holdfastnodemissing
+
   - name: two of three nodes fail
     interval: 15s
     input_series:

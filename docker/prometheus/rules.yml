@@ -20,6 +20,18 @@ groups:
           summary: Node {{ $labels.node }} of {{ $labels.holdfast_cluster }} is not responding
           runbook: docs/operate/alerts.md#holdfastnodedown
 
+      # A pod without an address is no target, so only the other nodes notice that it is missing. The node that reaches
+      # the most others counts, and targets that are down are left to HoldfastNodeDown.
+      - alert: HoldfastNodeMissing
+        expr: >-
+          min by (holdfast_cluster) (sum by (holdfast_cluster, instance) (holdfast_nodes{state=~"failed|unknown"}))
+          - sum by (holdfast_cluster) (1 - up{job="holdfast"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Nodes of {{ $labels.holdfast_cluster }} that neither respond nor are scraped: {{ $value }}"
+          runbook: docs/operate/alerts.md#holdfastnodemissing
+
       # Without the nodes that had no vote when they were last scraped.
       - record: holdfast:voters:up
         expr: >-

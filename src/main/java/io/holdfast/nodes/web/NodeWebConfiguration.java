@@ -3,6 +3,7 @@ package io.holdfast.nodes.web;
 import static io.holdfast.nodes.NodePrimitive.NODES;
 
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.MembershipState;
 import io.holdfast.cluster.PeerState;
 import io.holdfast.nodes.NodePrimitive;
 import io.holdfast.nodes.web.NodeController.RemovalView;
@@ -45,9 +46,10 @@ class NodeWebConfiguration {
         };
     }
 
+    /** A removed node stays in the registry, but must not be reported as failed forever. */
     private static double count(CoordinationGroup coordinationGroup, PeerState state) {
         return coordinationGroup.view().nodes().stream()
-                .filter(node -> node.state() == state)
+                .filter(node -> node.state() == state && node.standing() != MembershipState.REMOVED)
                 .count();
     }
 }
