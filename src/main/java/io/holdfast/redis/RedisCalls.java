@@ -19,6 +19,12 @@ public final class RedisCalls {
     /** Part of the error with which a replica rejects writes, and scripts that write. */
     private static final String READ_ONLY = "READONLY";
 
+    /**
+     * The error for a call that only reads, and finds a replica. Without it, a node that does not write would stay
+     * connected to the former primary after a failover.
+     */
+    public static final String REPLICA_ERROR = READ_ONLY + " Redis is a replica; its address must lead to the primary";
+
     private final RedisConnectionFactory factory;
 
     /** The number of replacements. Calls that fail together on one connection replace it once. */
@@ -49,9 +55,21 @@ public final class RedisCalls {
      * primary.
      */
     private static boolean needsNewConnection(DataAccessException failure) {
-        return failure instanceof QueryTimeoutException
-                || String.valueOf(NestedExceptionUtils.getMostSpecificCause(failure)
-                                .getMessage())
-                        .contains(READ_ONLY);
+        return failure instanceof QueryTimeoutException || isFromReplica(failure);
+    }
+
+    /** Whether a call failed because the server is a replica. */
+    public static boolean isFromReplica(Throwable failure) {
+        return String.valueOf(NestedExceptionUtils.getMostSpecificCause(failure).getMessage())
+                .contains(READ_ONLY);
+    }
+
+    /** Whether the server is configured or running as a Redis Cluster. */
+    public boolean isCluster() {
+        if (factory instanceof LettuceConnectionFactory connections && connections.isClusterAware()) {
+            return true;
+        }
+        var info = run(redis -> redis.serverCommands().info("cluster"));
+        return info != null && "1".equals(info.getProperty("cluster_enabled"));
     }
 }

@@ -25,7 +25,7 @@ final class PropertyCheck {
 
     /**
      * @param errors settings that are certainly wrong
-     * @param warnings environment variables that may be meant for another program
+     * @param warnings settings that may be wrong, such as environment variables that may be meant for another program
      */
     record Findings(List<String> errors, List<String> warnings) {}
 
@@ -54,6 +54,7 @@ final class PropertyCheck {
             }
         }
         findings.errors().addAll(RedisUrlCheck.errors(environment));
+        findings.warnings().addAll(RedisUrlCheck.warnings(environment));
         return findings;
     }
 

@@ -6,16 +6,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
-/** Finds Redis credentials that have no effect: given a URL, Spring Boot uses only those in the URL. */
+/** Finds Redis settings that have no effect, or cannot work. */
 final class RedisUrlCheck {
 
     private static final String PREFIX = "spring.data.redis.";
 
     private RedisUrlCheck() {}
 
+    static List<String> warnings(Environment environment) {
+        var settings = Binder.get(environment);
+        boolean backsCaches = "true".equalsIgnoreCase(environment.getProperty("holdfast.cache.redis.enabled"));
+        var nodes = settings.bind(PREFIX + "cluster.nodes", Bindable.listOf(String.class))
+                .orElseGet(List::of);
+        return backsCaches && !nodes.isEmpty()
+                ? List.of(PREFIX + "cluster.nodes is set, but Redis Cluster cannot back a cache; use a Redis with one"
+                        + " primary, with or without Sentinel")
+                : List.of();
+    }
+
+    /** Given a URL, Spring Boot uses only the credentials in the URL. */
     static List<String> errors(Environment environment) {
         var settings = Binder.get(environment);
         var url = settings.bind(PREFIX + "url", String.class).orElseGet(() -> "");

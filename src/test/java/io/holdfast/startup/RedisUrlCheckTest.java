@@ -9,6 +9,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.mock.env.MockEnvironment;
 
 @Concurrent
 class RedisUrlCheckTest {
@@ -37,5 +38,20 @@ class RedisUrlCheckTest {
                             .hasSize(ignored ? 1 : 0)
                             .noneMatch(error -> error.contains("given"));
                 });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"nodes, true, 1", "nodes[0], true, 1", "nodes, false, 0", "max-redirects, true, 0"})
+    void redisClusterIsReportedOnlyIfCachesUseIt(String setting, String backsCaches, int warnings) {
+        var environment = new MockEnvironment()
+                .withProperty("spring.data.redis.cluster." + setting, "127.0.0.1:1")
+                .withProperty("holdfast.cache.redis.enabled", backsCaches);
+
+        var findings = new PropertyCheck(KnownProperties.load()).check(environment);
+
+        assertThat(findings.errors()).isEmpty();
+        assertThat(findings.warnings())
+                .hasSize(warnings)
+                .allMatch(warning -> warning.contains("Redis Cluster cannot back a cache"));
     }
 }

@@ -1,14 +1,18 @@
 package io.holdfast.testing;
 
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.api.sync.RedisCommands;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 
 /**
  * A real Redis server on its own port, for tests annotated with {@link NeedsRedis}. It is configured with {@link
@@ -20,12 +24,53 @@ public final class RedisServer implements AutoCloseable {
 
     private final Path directory;
     private final int port;
+    private final List<String> mode;
     private Process process;
 
     public RedisServer(Path directory) throws IOException {
-        this.directory = directory;
+        this(directory, List.of());
+    }
+
+    private RedisServer(Path directory, List<String> mode) throws IOException {
+        this.directory = Files.createDirectories(directory);
+        this.mode = mode;
         this.port = Ports.free();
         start();
+    }
+
+    /** Starts a Sentinel that monitors a primary under the given name. */
+    public static RedisServer sentinel(Path directory, String name, RedisServer primary) throws IOException {
+        var file = Files.createDirectories(directory).resolve("sentinel.conf");
+        Files.writeString(file, "sentinel monitor " + name + " 127.0.0.1 " + primary.port + " 1\n");
+        return new RedisServer(directory, List.of(file.toString(), "--sentinel"));
+    }
+
+    /** Starts a node of a Redis Cluster, which has no slots yet. */
+    public static RedisServer clusterNode(Path directory) throws IOException {
+        return new RedisServer(
+                directory, List.of("--cluster-enabled", "yes", "--cluster-port", Integer.toString(Ports.free())));
+    }
+
+    /** Runs commands with all permissions, on a connection of their own. */
+    public <T> T call(Function<RedisCommands<String, String>, T> commands) {
+        try (var client = RedisClient.create("redis://127.0.0.1:" + port);
+                var connection = client.connect()) {
+            return commands.apply(connection.sync());
+        }
+    }
+
+    /** Makes this server a replica, and waits until it has the primary's data. */
+    public void follow(RedisServer primary) {
+        primary.call(commands -> commands.configSet("repl-diskless-sync-delay", "0"));
+        call(commands -> {
+            commands.replicaof("127.0.0.1", primary.port);
+            Eventually.until(() -> commands.info("replication").contains("master_link_status:up"));
+            return null;
+        });
+    }
+
+    public long pid() {
+        return process.pid();
     }
 
     public int port() {
@@ -33,8 +78,9 @@ public final class RedisServer implements AutoCloseable {
     }
 
     public void start() throws IOException {
-        var command = new ArrayList<>(List.of(
-                "redis-server",
+        var command = new ArrayList<>(List.of("redis-server"));
+        command.addAll(mode);
+        command.addAll(List.of(
                 "--port",
                 Integer.toString(port),
                 "--bind",
@@ -44,9 +90,11 @@ public final class RedisServer implements AutoCloseable {
                 "--appendonly",
                 "no",
                 "--dir",
-                directory.toString(),
-                "--user"));
-        command.addAll(RedisUser.rules());
+                directory.toString()));
+        if (!mode.contains("--sentinel")) {
+            command.add("--user");
+            command.addAll(RedisUser.rules());
+        }
         process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("redis.log").toFile())

@@ -38,6 +38,11 @@ public interface BackingStore {
     /** Whether a store is configured. Without one, no cache can have a backing store. */
     boolean isThere();
 
+    /** Whether the store is known to be a Redis Cluster, to which nothing can be written back. */
+    default boolean isCluster() {
+        return false;
+    }
+
     /**
      * Reads an entry; null if the store does not have it.
      *

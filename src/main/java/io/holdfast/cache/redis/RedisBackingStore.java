@@ -3,7 +3,9 @@ package io.holdfast.cache.redis;
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.access.BackingStore;
 import io.holdfast.cluster.CoordinationGroup;
+import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -22,11 +24,17 @@ final class RedisBackingStore implements BackingStore, AutoCloseable {
     /** Counters of the lookups on this node. */
     record Count(AtomicLong found, AtomicLong missing, AtomicLong failed) {}
 
+    /** How long a failed lookup is reported if no other follows it. */
+    private static final long FAILURE_NANOS = Duration.ofSeconds(30).toNanos();
+
+    private record Failure(WriteBackFailure cause, long nanos) {}
+
     private final CoordinationGroup coordinationGroup;
     private final RedisStore store;
     private final ExecutorService threads = Executors.newFixedThreadPool(
             THREADS, Thread.ofPlatform().daemon().name("cache-look-up-", 0).factory());
     private final Count count = new Count(new AtomicLong(), new AtomicLong(), new AtomicLong());
+    private volatile @Nullable Failure lastFailure;
 
     RedisBackingStore(CoordinationGroup coordinationGroup, RedisStore store) {
         this.coordinationGroup = coordinationGroup;
@@ -37,9 +45,22 @@ final class RedisBackingStore implements BackingStore, AutoCloseable {
         return count;
     }
 
+    /** Why the latest lookup of this node failed, if it did so recently. */
+    WriteBackFailure lookupFailure() {
+        var last = lastFailure;
+        return last == null || System.nanoTime() - last.nanos() > FAILURE_NANOS ? WriteBackFailure.NONE : last.cause();
+    }
+
     @Override
     public boolean isThere() {
         return true;
+    }
+
+    @Override
+    public boolean isCluster() {
+        return CompletableFuture.supplyAsync(store::isCluster, threads)
+                .exceptionally(_ -> false)
+                .join();
     }
 
     @Override
@@ -52,6 +73,7 @@ final class RedisBackingStore implements BackingStore, AutoCloseable {
         var space = new KeySpace(
                 location.group(), key.cache(), location.birth(), location.mark().epoch());
         var stored = ask(() -> store.read(keys, space, location.mark(), key.key()));
+        lastFailure = null;
         (stored == null ? count.missing() : count.found()).incrementAndGet();
         return stored;
     }
@@ -65,6 +87,9 @@ final class RedisBackingStore implements BackingStore, AutoCloseable {
         } catch (RejectedExecutionException e) {
             throw failed("this node is stopping", e);
         } catch (ExecutionException e) {
+            if (e.getCause() instanceof RuntimeException cause) {
+                lastFailure = new Failure(WriteBackFailure.of(cause), System.nanoTime());
+            }
             throw failed(String.valueOf(e.getCause()), e);
         }
     }

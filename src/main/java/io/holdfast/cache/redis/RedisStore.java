@@ -61,10 +61,11 @@ final class RedisStore {
     private static final String FOUND = "found";
 
     private static final String CHECK_WATERMARK = """
+            if string.find(redis.call('INFO', 'replication'), 'role:slave') then return redis.error_reply('REPLICA') end
             local run = string.match(redis.call('INFO', 'server'), 'run_id:(%w+)')
             local mark = tonumber(redis.call('HGET', KEYS[1], 'mark') or '0')
             if run ~= ARGV[1] or mark < tonumber(ARGV[2]) then return {'changed', run, tostring(mark)} end
-            """;
+            """.replace("REPLICA", RedisCalls.REPLICA_ERROR);
 
     /**
      * Stores each row that is newer than the one in Redis, unless the state of a later step was written. A key that is
@@ -130,6 +131,10 @@ final class RedisStore {
 
     CircuitBreaker.State breakerState() {
         return breaker.getState();
+    }
+
+    boolean isCluster() {
+        return calls.isCluster();
     }
 
     RedisCacheKeys keys(String cluster) {

@@ -4,6 +4,7 @@ import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.github.resilience4j.core.IntervalFunction;
 import io.holdfast.cache.access.VictimSelection;
+import io.holdfast.cache.redis.WriteBackFailure.Kind;
 import io.holdfast.cluster.CircuitBreakers;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.DataGroups;
@@ -70,16 +71,20 @@ class WriteBackConfiguration {
 
     /** Always up: acknowledged changes are in the log, and entries that the cluster has can be read without Redis. */
     @Bean
-    HealthIndicator cacheStoreHealthIndicator(RedisStore store, WriteBack writeBack) {
+    HealthIndicator cacheStoreHealthIndicator(RedisStore store, WriteBack writeBack, RedisBackingStore backing) {
         return () -> {
             var health = Health.up()
                     .withDetail("breaker", store.breakerState().name().toLowerCase(Locale.ROOT));
-            var writeBackFailure = writeBack.writeBackFailure();
-            health.withDetail("state", writeBackFailure.kind().state);
-            return writeBackFailure.why().isEmpty()
-                    ? health.build()
-                    : health.withDetail("trouble", writeBackFailure.kind().text + ": " + writeBackFailure.why())
-                            .build();
+            var write = writeBack.writeBackFailure();
+            var lookup = backing.lookupFailure();
+            var kind = write.kind() == Kind.NONE ? lookup.kind() : write.kind();
+            health.withDetail("state", kind.state).withDetail("replica", kind == Kind.REPLICA);
+            if (write.kind() != Kind.NONE) {
+                health.withDetail("trouble", kind.text + ": " + write.why());
+            } else if (kind != Kind.NONE) {
+                health.withDetail("trouble", "Lookups in Redis fail: " + lookup.why());
+            }
+            return health.build();
         };
     }
 

@@ -86,11 +86,19 @@ public final class CacheProblems {
                 .retryAfterSeconds(1);
     }
 
-    public static Problem noStore(CacheName cache) {
+    static Problem noStore(CacheName cache) {
         return Problem.of(
                         NO_STORE,
                         "this cluster has no Redis for " + cache
                                 + "; set holdfast.cache.redis.enabled on every node, or leave out backing")
+                .with("cache", cache.value());
+    }
+
+    static Problem storeIsCluster(CacheName cache) {
+        return Problem.of(
+                        NO_STORE,
+                        "Redis Cluster cannot back " + cache
+                                + "; use a Redis with one primary, with or without Sentinel, or leave out backing")
                 .with("cache", cache.value());
     }
 

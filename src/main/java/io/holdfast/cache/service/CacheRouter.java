@@ -78,9 +78,18 @@ public final class CacheRouter {
         this.store = store;
     }
 
-    /** Whether caches can have a backing store. */
-    public boolean hasStore() {
-        return store.isThere();
+    /**
+     * Checks that a cache can have a backing store. One that exists on a Redis Cluster can still be redefined.
+     *
+     * @throws ProblemException if it cannot
+     */
+    public void requireStore(CacheName cache) {
+        if (!store.isThere()) {
+            throw new ProblemException(CacheProblems.noStore(cache));
+        }
+        if (find(cache) == null && store.isCluster()) {
+            throw new ProblemException(CacheProblems.storeIsCluster(cache));
+        }
     }
 
     /**

@@ -86,8 +86,8 @@ final class CacheDefinitionKind implements DefinitionKind<DefineCacheRequest> {
             throw new ProblemException(CacheProblems.noGroups());
         }
         var settings = requested.parse();
-        if (settings.backing() == CacheSettings.Backing.REDIS && !cacheRouter.hasStore()) {
-            throw new ProblemException(CacheProblems.noStore(cache));
+        if (settings.backing() == CacheSettings.Backing.REDIS) {
+            cacheRouter.requireStore(cache);
         }
         return new Define(cache, settings, ifVersion, quotas.forCaches());
     }

@@ -1,7 +1,11 @@
 package io.holdfast.cache.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.cache.access.BackingStore.Location;
+import io.holdfast.cache.access.BackingStore.Stored;
+import io.holdfast.cache.access.BackingStore.Unreachable;
 import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.MovingAddress;
 import io.holdfast.testing.NeedsRedis;
@@ -10,6 +14,8 @@ import io.holdfast.testing.RedisUser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +50,62 @@ class FailoverTest {
             assertThat(fixture.field("alice", "value")).isEqualTo("1");
             assertThat(fixture.field("bob", "value")).isEqualTo("2");
         }
+    }
+
+    /** The second store has the connection of a node that only reads, while the first one writes back. */
+    @Test
+    void lookupsOfANodeThatNeverWritesRecoverAfterALosslessFailover() throws IOException {
+        try (var before = new RedisServer(directory.resolve("before"));
+                var after = new RedisServer(directory.resolve("after"));
+                var address = new MovingAddress(before.port());
+                var leader = new RedisCacheFixture(after, "cluster", RedisUser.at(address.port()));
+                var reader = new RedisCacheFixture(after, "cluster", RedisUser.at(address.port()))) {
+            leader.define(RedisCacheFixture.USERS, 1 << 30);
+            leader.write("alice", "1");
+            leader.writeBack();
+            assertThat(lookUp(reader, leader)).isNotNull();
+            after.follow(before);
+            after.call(commands -> commands.replicaofNoOne());
+            before.follow(after);
+            leader.write("bob", "2");
+
+            assertThatThrownBy(() -> lookUp(reader, leader)).isInstanceOf(Unreachable.class);
+            assertThat(health(reader)).containsEntry("state", "refusing").containsEntry("replica", true);
+
+            address.moveTo(after.port());
+            leader.writeBackAtLast();
+
+            assertThat(lookUp(reader, leader)).isNotNull();
+            assertThat(health(reader)).containsEntry("state", "reached").containsEntry("replica", false);
+        }
+    }
+
+    @Test
+    void healthReportsLookupsThatFailOnANodeThatNeverWrites() throws IOException {
+        try (var redis = new RedisServer(directory);
+                var leader = new RedisCacheFixture(redis, "cluster", 1 << 30);
+                var reader = new RedisCacheFixture(redis, "cluster")) {
+            leader.write("alice", "1");
+            leader.writeBack();
+            redis.call(commands -> commands.flushall());
+
+            assertThatThrownBy(() -> lookUp(reader, leader)).isInstanceOf(Unreachable.class);
+
+            assertThat(health(reader)).containsEntry("state", "unreachable");
+            assertThat(health(reader).get("trouble")).asString().contains("Lookups", "lost data");
+        }
+    }
+
+    private static @Nullable Stored lookUp(RedisCacheFixture reader, RedisCacheFixture leader) {
+        var view = leader.view();
+        return reader.backing.read(new Location("data-0", view.birth(), view.store()), RedisCacheFixture.key("alice"));
+    }
+
+    private static Map<String, Object> health(RedisCacheFixture node) {
+        return new WriteBackConfiguration()
+                .cacheStoreHealthIndicator(node.store, node.writeBack, node.backing)
+                .health()
+                .getDetails();
     }
 
     @Test

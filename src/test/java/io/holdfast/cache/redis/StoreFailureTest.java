@@ -52,7 +52,7 @@ class StoreFailureTest {
 
     private Health health() {
         return new WriteBackConfiguration()
-                .cacheStoreHealthIndicator(fixture.store, fixture.writeBack)
+                .cacheStoreHealthIndicator(fixture.store, fixture.writeBack, fixture.backing)
                 .health();
     }
 

@@ -3,6 +3,7 @@ package io.holdfast.cache.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import io.holdfast.cache.CacheCommand;
 import io.holdfast.cache.CacheName;
@@ -66,6 +67,25 @@ class CacheRouterTest {
         }
     }
 
+    @Test
+    void redisClusterIsRejectedOnlyForANewCache() {
+        var node = new LaggingNode(List.of(CacheCatalogPrimitive.CACHES));
+        node.applyEverywhere(define(1_000));
+        var store = mock(BackingStore.class);
+        when(store.isThere()).thenReturn(true);
+        when(store.isCluster()).thenReturn(true);
+
+        try (var parallelCalls = new ParallelCalls()) {
+            var router = router(node, parallelCalls, store);
+
+            router.requireStore(USERS);
+            assertThatThrownBy(() -> router.requireStore(new CacheName("new")))
+                    .isInstanceOfSatisfying(
+                            ProblemException.class,
+                            e -> assertThat(e.problem().detail()).startsWith("Redis Cluster cannot back new;"));
+        }
+    }
+
     private static Request define(long bytesMax) {
         var settings =
                 new CacheSettings(bytesMax, CacheSettings.DEFAULT.windows(), 0, 60_000, CacheSettings.Backing.NONE);
@@ -74,13 +94,17 @@ class CacheRouterTest {
     }
 
     private static CacheRouter router(LaggingNode node, ParallelCalls parallelCalls) {
+        return router(node, parallelCalls, BackingStore.NONE);
+    }
+
+    private static CacheRouter router(LaggingNode node, ParallelCalls parallelCalls, BackingStore store) {
         var groups = new ReplicaDataGroups(1, List.of(CachePrimitive.CACHE));
         return new CacheRouter(
                 node.group(),
                 new EntryRouter(groups),
                 mock(EntryAccess.class),
                 parallelCalls,
-                BackingStore.NONE,
+                store,
                 () -> FeatureBound.CURRENT,
                 new CounterCleanup(List.of()));
     }
