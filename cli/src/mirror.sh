@@ -45,4 +45,7 @@ restore() {
   say "Restored $(member restore.queues) queues with $(member restore.messages) messages; refused $(member restore.refused), \
 expired $(member restore.expired)."
   [ "$(member restore.refused)" = 0 ] || fail "the restore is incomplete, because messages were refused"
+  local missing
+  missing=$(member 'restore.missing.*')
+  [ -z "$missing" ] || fail "the mirror was incomplete, and the cluster now runs without ${missing//,/, }"
 }

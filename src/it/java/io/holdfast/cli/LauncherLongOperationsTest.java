@@ -55,6 +55,18 @@ class LauncherLongOperationsTest {
     }
 
     @Test
+    void restoreOfAnIncompleteMirrorFailsAndNamesWhatIsMissing() {
+        node.answers(202, "{\"node\":\"n1\"}").answers(200, """
+                {"node":"n1","restore":{"done":true,"queues":1,"messages":7,"refused":0,"expired":0,"failure":"",
+                 "missing":["1 of 2 queues","messages of jobs (shard 0)"]}}""");
+
+        var result = run("restore");
+
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.output()).contains("runs without 1 of 2 queues, messages of jobs (shard 0)");
+    }
+
+    @Test
     void purgeContinuesWhereThePreviousRequestStopped() {
         node.answers(200, "{\"queue\":\"jobs\",\"purged\":5,\"more\":true,\"upTo\":[\"0-1f\",\"2-a\"]}")
                 .answers(200, "{\"queue\":\"jobs\",\"purged\":0,\"more\":true,\"upTo\":[\"2-3\"]}")

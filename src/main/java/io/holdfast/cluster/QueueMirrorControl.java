@@ -1,5 +1,6 @@
 package io.holdfast.cluster;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,8 @@ public interface QueueMirrorControl {
         UNREACHABLE,
         /** The mirror is replicating this cluster's queues. */
         KEEPING,
+        /** The store lacks queues or messages and is being filled, or this node could not check it recently. */
+        INCOMPLETE,
         /**
          * The store holds the queues of another cluster. They are not changed until an operator restores or discards
          * them.
@@ -42,6 +45,7 @@ public interface QueueMirrorControl {
     /**
      * The status of the mirror.
      *
+     * @param replica whether the store is unusable because it is a replica
      * @param cluster the id of the cluster whose queues the store holds; empty if there are none or this is unknown
      * @param added messages that this node has written to it since it started
      * @param removed messages that this node has removed from it since it started
@@ -49,6 +53,7 @@ public interface QueueMirrorControl {
      */
     record View(
             State state,
+            boolean replica,
             String cluster,
             long added,
             long removed,
@@ -60,8 +65,16 @@ public interface QueueMirrorControl {
      * @param refused messages that their queue rejected, for example because it was full
      * @param expired messages that had expired
      * @param failure why the restore was aborted; empty if it was not. A repeated restore continues where it ended
+     * @param missing the parts that the mirror is known to have lacked; empty until the restore is done
      */
-    record Restored(boolean done, long queues, long messages, long refused, long expired, String failure) {}
+    record Restored(
+            boolean done,
+            long queues,
+            long messages,
+            long refused,
+            long expired,
+            String failure,
+            List<String> missing) {}
 
     View view();
 
@@ -84,7 +97,7 @@ public interface QueueMirrorControl {
 
         @Override
         public View view() {
-            return new View(State.OFF, "", 0, 0, null);
+            return new View(State.OFF, false, "", 0, 0, null);
         }
 
         @Override

@@ -9,6 +9,7 @@ import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.QueueMirrorControl;
 import io.holdfast.concurrent.PeriodicTask;
+import io.holdfast.redis.RedisCalls;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -36,8 +37,8 @@ class MirrorConfiguration {
     MirrorStore mirrorStore(
             RedisConnectionFactory factory, CircuitBreakerRegistry breakers, MirrorProperties properties) {
         var config = CircuitBreakers.config()
-                // An open breaker would also stop the removals that free memory.
-                .ignoreException(MirrorStore::isOutOfMemory)
+                // An open breaker would also stop the removals that free memory, and hide that Redis is a replica.
+                .ignoreException(failure -> MirrorStore.isOutOfMemory(failure) || RedisCalls.isFromReplica(failure))
                 .slidingWindowSize(CALLS)
                 .minimumNumberOfCalls(CALLS)
                 .permittedNumberOfCallsInHalfOpenState(1)
@@ -78,6 +79,7 @@ class MirrorConfiguration {
             return Health.up()
                     .withDetail("state", view.state())
                     .withDetail("cluster", view.cluster())
+                    .withDetail("replica", view.replica())
                     .build();
         };
     }

@@ -1,6 +1,5 @@
 package io.holdfast.queue.redis;
 
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
 /** The names of the mirror's keys in Redis. */
@@ -32,13 +31,14 @@ final class MirrorKeys {
         return bytes(prefix + ":restored");
     }
 
+    /** The key of the hash that holds the {@link MirrorManifest}. */
+    byte[] manifest() {
+        return bytes(prefix + ":manifest");
+    }
+
     /** The key of the stream that holds the messages that are in a shard, by number. */
     byte[] stream(MirrorStream stream) {
-        var topic = stream.topic() == null
-                ? ""
-                : "@" + URLEncoder.encode(stream.topic().value(), StandardCharsets.UTF_8);
-        return bytes(prefix + ":queue:" + stream.shard().queue() + ":"
-                + stream.shard().number() + topic);
+        return bytes(prefix + ":queue:" + stream.name());
     }
 
     /** A pattern that matches the keys of all streams. */

@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
+import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.data.domain.Range;
 import org.springframework.data.redis.connection.Limit;
 import org.springframework.data.redis.connection.RedisConnection;
@@ -44,17 +46,30 @@ final class MirrorStore {
     }
 
     /**
-     * Appends messages if the last id ever added to the stream is the one that the caller expects; returns the last id
-     * afterwards. So each message is added once and in order, even if several nodes add messages or repeat a call.
+     * The size of a stream.
+     *
+     * @param last the number of the last message ever added; 0 if there is no stream
      */
-    private static final byte[] ADD = bytes("""
-            local last = '0-0'
+    record Extent(long last, long length) {}
+
+    private static final String READ_EXTENT = """
+            local last, length = '0-0', 0
             local stream = redis.pcall('XINFO', 'STREAM', KEYS[1])
             if not stream['err'] then
               for i = 1, #stream, 2 do
                 if stream[i] == 'last-generated-id' then last = stream[i + 1] end
+                if stream[i] == 'length' then length = stream[i + 1] end
               end
             end
+            """;
+
+    private static final byte[] EXTENT = bytes(READ_EXTENT + "return {last, tostring(length)}");
+
+    /**
+     * Appends messages if the last id ever added to the stream is the one that the caller expects; returns the last id
+     * afterwards. So each message is added once and in order, even if several nodes add messages or repeat a call.
+     */
+    private static final byte[] ADD = bytes(READ_EXTENT + """
             if last ~= ARGV[1] then return last end
             local at = 2
             while at <= #ARGV do
@@ -66,19 +81,32 @@ final class MirrorStore {
             return last""");
 
     /**
-     * Removes the entries between two ids, except the listed ones. Returns the last id checked if there are more
-     * entries.
+     * Removes up to a given number of entries between two ids, except the listed ones, and returns how many. Reading an
+     * entry copies its payload, so the script reads only the gaps between the listed ids, one entry at a time.
      */
     private static final byte[] KEEP_ONLY = bytes("""
-            local living = {}
-            for i = 4, #ARGV do living[ARGV[i]] = true end
-            local rows = redis.call('XRANGE', KEYS[1], '(' .. ARGV[1], ARGV[2], 'COUNT', ARGV[3])
-            local gone = 0
-            for _, row in ipairs(rows) do
-              if not living[row[1]] then gone = gone + redis.call('XDEL', KEYS[1], row[1]) end
+            local from, removed = ARGV[1], 0
+            for i = 4, #ARGV + 1 do
+              local to = ARGV[i] and '(' .. ARGV[i] or ARGV[2]
+              while removed < tonumber(ARGV[3]) do
+                local row = redis.call('XRANGE', KEYS[1], '(' .. from, to, 'COUNT', 1)[1]
+                if not row then break end
+                from = row[1]
+                removed = removed + redis.call('XDEL', KEYS[1], from)
+              end
+              from = ARGV[i]
             end
-            if #rows < tonumber(ARGV[3]) then return {tostring(gone), ''} end
-            return {tostring(gone), rows[#rows][1]}""");
+            return removed""");
+
+    /**
+     * Sets fields of the manifest, even in a full Redis, where they record what did not fit. Redis checks its memory
+     * only at the first write of a script, and HDEL needs none.
+     */
+    private static final byte[] PUT_MANIFEST = bytes("""
+            redis.call('HDEL', KEYS[1], 'format')
+            redis.call('HSET', KEYS[1], 'format', 1)
+            for i = 1, #ARGV, 2 do redis.call('HSET', KEYS[1], ARGV[i], ARGV[i + 1]) end
+            return 0""");
 
     /** Removes a hash field if it still has the expected value. */
     private static final byte[] FORGET = bytes("""
@@ -88,7 +116,7 @@ final class MirrorStore {
     /** The earliest Redis version that can trim a stream by id, and has exclusive ranges. */
     private static final ModuleDescriptor.Version OLDEST = ModuleDescriptor.Version.parse("6.2");
 
-    private static final int KEEP_SCAN_MAX = 1_000;
+    private static final int REMOVALS_MAX = 100;
     private static final int SCAN_PAGE = 1_000;
 
     private final RedisCalls calls;
@@ -113,6 +141,12 @@ final class MirrorStore {
         }
     }
 
+    /** Runs a script on one key. */
+    private <T> T eval(byte[] script, ReturnType type, byte[] key, List<byte[]> arguments) {
+        var all = Stream.concat(Stream.of(key), arguments.stream()).toArray(byte[][]::new);
+        return ask(redis -> redis.scriptingCommands().<T>eval(script, type, 1, all));
+    }
+
     /** Before version 7, Redis puts the position in the script in front of the error. */
     static boolean isOutOfMemory(Throwable failure) {
         return String.valueOf(NestedExceptionUtils.getMostSpecificCause(failure).getMessage())
@@ -129,10 +163,16 @@ final class MirrorStore {
      * The id of this run of the Redis server. After a restart of Redis, everything known about the mirror has to be
      * checked again.
      *
-     * @throws Unreachable also if that Redis is too old
+     * @throws Unreachable also if that Redis is too old, or a replica
      */
     String incarnation() {
-        var server = ask(redis -> redis.serverCommands().info("server"));
+        var server = ask(redis -> {
+            var info = redis.serverCommands().info();
+            if (info != null && "slave".equals(info.getProperty("role"))) {
+                throw new InvalidDataAccessResourceUsageException(RedisCalls.REPLICA_ERROR);
+            }
+            return info;
+        });
         if (server == null) {
             return "";
         }
@@ -167,7 +207,8 @@ final class MirrorStore {
             try (var found = redis.keyCommands().scan(options)) {
                 found.forEachRemaining(redis.keyCommands()::unlink);
             }
-            return redis.keyCommands().unlink(keys.queues(), keys.sequences(), keys.progress(), keys.owner());
+            return redis.keyCommands()
+                    .unlink(keys.queues(), keys.sequences(), keys.manifest(), keys.progress(), keys.owner());
         });
     }
 
@@ -181,13 +222,28 @@ final class MirrorStore {
 
     /** Removes a queue if its entry has not changed since it was read; returns whether it did. */
     boolean forgetQueue(String queue, String seen) {
-        return ask(redis -> redis.scriptingCommands()
-                        .<Long>eval(FORGET, ReturnType.INTEGER, 1, keys.queues(), bytes(queue), bytes(seen)))
-                > 0;
+        return this.<Long>eval(FORGET, ReturnType.INTEGER, keys.queues(), List.of(bytes(queue), bytes(seen))) > 0;
     }
 
     void forget(MirrorStream stream) {
+        ask(redis -> redis.hashCommands().hDel(keys.manifest(), bytes(stream.name())));
         ask(redis -> redis.keyCommands().unlink(keys.stream(stream)));
+    }
+
+    Map<String, String> manifest() {
+        return hash(keys.manifest());
+    }
+
+    /** Sets fields of the manifest, and creates it if necessary. */
+    void putManifest(Map<String, Long> fields) {
+        var arguments = new ArrayList<byte[]>();
+        fields.forEach((field, value) -> arguments.addAll(List.of(bytes(field), bytes(value.toString()))));
+        eval(PUT_MANIFEST, ReturnType.INTEGER, keys.manifest(), arguments);
+    }
+
+    Extent extent(MirrorStream stream) {
+        List<byte[]> reply = eval(EXTENT, ReturnType.MULTI, keys.stream(stream), List.of());
+        return new Extent(MirrorRow.number(text(reply.getFirst())), Long.parseLong(text(reply.getLast())));
     }
 
     Map<String, String> sequences() {
@@ -227,7 +283,6 @@ final class MirrorStore {
      */
     long add(MirrorStream stream, long last, List<MirrorRow> rows) {
         var arguments = new ArrayList<byte[]>();
-        arguments.add(keys.stream(stream));
         arguments.add(bytes(MirrorRow.entryId(last)));
         for (var row : rows) {
             var fields = row.fields();
@@ -235,9 +290,7 @@ final class MirrorStore {
             arguments.add(bytes(Integer.toString(fields.size())));
             arguments.addAll(fields);
         }
-        var all = arguments.toArray(byte[][]::new);
-        return MirrorRow.number(
-                text(ask(redis -> redis.scriptingCommands().<byte[]>eval(ADD, ReturnType.VALUE, 1, all))));
+        return MirrorRow.number(text(eval(ADD, ReturnType.VALUE, keys.stream(stream), arguments)));
     }
 
     /** Removes the messages before this number; returns how many there were. */
@@ -248,25 +301,23 @@ final class MirrorStore {
     }
 
     /**
-     * Removes the messages after one number and up to another, except those in {@code living}; returns how many were
-     * removed.
+     * Removes the messages after one number and up to another, except those in {@code living}, which is in ascending
+     * order; returns how many were removed.
      */
     long keepOnly(MirrorStream stream, long after, long upTo, List<Long> living) {
+        var arguments = new ArrayList<byte[]>();
+        arguments.add(bytes(MirrorRow.entryId(after)));
+        arguments.add(bytes(MirrorRow.entryId(upTo)));
+        arguments.add(bytes(Integer.toString(REMOVALS_MAX)));
+        living.stream()
+                .filter(number -> number > after && number <= upTo)
+                .forEach(number -> arguments.add(bytes(MirrorRow.entryId(number))));
         long removed = 0;
-        var from = MirrorRow.entryId(after);
-        while (!from.isEmpty()) {
-            var arguments = new ArrayList<byte[]>();
-            arguments.add(keys.stream(stream));
-            arguments.add(bytes(from));
-            arguments.add(bytes(MirrorRow.entryId(upTo)));
-            arguments.add(bytes(Integer.toString(KEEP_SCAN_MAX)));
-            living.forEach(number -> arguments.add(bytes(MirrorRow.entryId(number))));
-            var all = arguments.toArray(byte[][]::new);
-            List<byte[]> reply =
-                    ask(redis -> redis.scriptingCommands().<List<byte[]>>eval(KEEP_ONLY, ReturnType.MULTI, 1, all));
-            removed += Long.parseLong(text(reply.getFirst()));
-            from = text(reply.getLast());
-        }
+        long latest;
+        do {
+            latest = eval(KEEP_ONLY, ReturnType.INTEGER, keys.stream(stream), arguments);
+            removed += latest;
+        } while (latest == REMOVALS_MAX);
         return removed;
     }
 

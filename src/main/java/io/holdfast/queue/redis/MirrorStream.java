@@ -4,6 +4,8 @@ import io.holdfast.queue.QueueName;
 import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.Shard;
 import io.holdfast.queue.TopicName;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -18,5 +20,11 @@ record MirrorStream(Shard shard, @Nullable TopicName topic) {
         return IntStream.range(0, settings.shards())
                 .mapToObj(number -> new MirrorStream(new Shard(queue, number), settings.topic()))
                 .toList();
+    }
+
+    /** The end of the stream's key, such as {@code jobs:0}. */
+    String name() {
+        var suffix = topic == null ? "" : "@" + URLEncoder.encode(topic.value(), StandardCharsets.UTF_8);
+        return shard.queue() + ":" + shard.number() + suffix;
     }
 }

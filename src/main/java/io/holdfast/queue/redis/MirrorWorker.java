@@ -3,6 +3,7 @@ package io.holdfast.queue.redis;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.QueueMirrorControl;
+import io.holdfast.redis.RedisCalls;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -35,6 +36,7 @@ final class MirrorWorker implements QueueMirrorControl {
     private final AtomicReference<@Nullable QueueRestore> restore = new AtomicReference<>();
     private volatile State state = State.OFF;
     private volatile String owner = "";
+    private volatile boolean isReplica;
 
     MirrorWorker(
             CoordinationGroup coordinationGroup,
@@ -54,6 +56,7 @@ final class MirrorWorker implements QueueMirrorControl {
         try {
             return tick() ? Duration.ZERO : interval;
         } catch (MirrorStore.Unreachable e) {
+            isReplica = RedisCalls.isFromReplica(e);
             become(State.UNREACHABLE, owner, String.valueOf(e.getMessage()));
             return PAUSE_AFTER_FAILURE;
         }
@@ -72,6 +75,8 @@ final class MirrorWorker implements QueueMirrorControl {
         if (self.isEmpty()) {
             return false;
         }
+        var seen = store.incarnation();
+        isReplica = false;
         var found = store.owner();
         if (found.isEmpty() && store.claim(self)) {
             LOG.info("mirror: started cluster={}", self);
@@ -83,7 +88,6 @@ final class MirrorWorker implements QueueMirrorControl {
             mirror.forget();
             return false;
         }
-        var seen = store.incarnation();
         if (!seen.equals(incarnation)) {
             // Redis may have lost data when it was restarted.
             mirror.forget();
@@ -108,7 +112,7 @@ final class MirrorWorker implements QueueMirrorControl {
                             "mirror: contains the queues of another cluster and will not be updated cluster={};"
                                     + " run ./holdfast restore, or discard it",
                             whose);
-                case KEEPING, RESTORING, OFF -> LOG.info("mirror: {} cluster={}", next, whose);
+                case KEEPING, INCOMPLETE, RESTORING, OFF -> LOG.info("mirror: {} cluster={}", next, whose);
             }
         }
         state = next;
@@ -118,8 +122,10 @@ final class MirrorWorker implements QueueMirrorControl {
     @Override
     public View view() {
         var last = restore.get();
+        var current = state;
         return new View(
-                state,
+                current == State.KEEPING && !mirror.isComplete() ? State.INCOMPLETE : current,
+                isReplica,
                 owner.startsWith(RESTORING) ? owner.substring(RESTORING.length()) : owner,
                 mirror.added.sum(),
                 mirror.removed.sum(),
@@ -177,6 +183,9 @@ final class MirrorWorker implements QueueMirrorControl {
                 restored.messages(),
                 restored.refused(),
                 restored.expired());
+        if (!restored.missing().isEmpty()) {
+            LOG.warn("mirror: was incomplete; missing: {}", String.join(", ", restored.missing()));
+        }
         try {
             store.own(self);
             store.forgetProgress();

@@ -77,6 +77,7 @@ final class MirroredQueues {
         catalog.stream()
                 .filter(queue -> queue.settings().session() == null)
                 .forEach(queue -> permanent.put(queue.queue().value(), queue));
+        store.putManifest(Map.of(MirrorManifest.QUEUES, (long) permanent.size()));
         // Removals come first, because a full Redis refuses additions.
         mirrored.forEach((name, seen) -> {
             if (!permanent.containsKey(name) && store.forgetQueue(name, seen)) {

@@ -29,7 +29,13 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class QueueMirror {
 
-    private static final long CATALOG_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
+    /** How often everything that is known about the mirror is checked again. Redis does not report a lost key. */
+    private static final long CHECK_INTERVAL_MILLIS = Duration.ofMinutes(1).toMillis();
+
+    /** How long after its start a check shows that the mirror is complete, even if the next one is slow or stuck. */
+    private static final long CHECK_VALID_MILLIS = Duration.ofSeconds(90).toMillis();
+
+    private static final long NEVER = Long.MIN_VALUE / 2;
 
     private final CoordinationGroup coordinationGroup;
     private final DataGroups groups;
@@ -44,7 +50,16 @@ final class QueueMirror {
 
     private final Map<String, Long> written = new TreeMap<>();
     private long catalogChanged = -1;
-    private long catalogNanos;
+
+    /** Fields of the {@link MirrorManifest} that have yet to be written. */
+    private final Map<String, Long> manifest = new HashMap<>();
+
+    /** When the latest check began. */
+    private long checkMillis = NEVER;
+    /** When the check began after which the mirror was found complete. */
+    private volatile long completeMillis = NEVER;
+    /** Whether the current round has left something out of the mirror. */
+    private boolean isBehind;
 
     /** Whether Redis has refused a write of the current round for lack of memory. */
     private boolean isFull;
@@ -68,15 +83,44 @@ final class QueueMirror {
     /** Discards what is known about the mirror, because its content may have changed. */
     void forget() {
         shards.clear();
+        manifest.clear();
+        checkMillis = NEVER;
+        completeMillis = NEVER;
+    }
+
+    /** Whether every group has a leader, and the mirror was recently found to have all that this node leads. */
+    boolean isComplete() {
+        return millisSince(completeMillis) < CHECK_VALID_MILLIS;
+    }
+
+    /** A clock that is set back must not postpone the next check. */
+    private long millisSince(long millis) {
+        return Math.abs(clock.millis() - millis);
+    }
+
+    private void beginCheck() {
+        store.putManifest(Map.of());
+        checkMillis = clock.millis();
+        shards.values().forEach(known -> known.values().forEach(ShardMirror::recheck));
         mirroredAt.clear();
         written.clear();
         catalogChanged = -1;
+    }
+
+    private void fallBehind() {
+        isBehind = true;
+        completeMillis = NEVER;
     }
 
     /** Updates the mirror once from all groups that this node leads; returns whether more work is pending. */
     boolean round() {
         var views = coordinationGroup.view().groups();
         isFull = false;
+        // No node checks the part of a group without a leader.
+        isBehind = views.stream().anyMatch(view -> view.role() != RaftRole.ABSENT && view.leader() == null);
+        if (millisSince(checkMillis) >= CHECK_INTERVAL_MILLIS) {
+            beginCheck();
+        }
         continueIfFull(() -> writeSequences(views));
         if (coordinationGroup.leads()) {
             continueIfFull(this::mirrorCatalog);
@@ -91,6 +135,11 @@ final class QueueMirror {
                 shards.remove(group.name());
             }
         }
+        if (!manifest.isEmpty()) {
+            store.putManifest(manifest);
+            manifest.clear();
+        }
+        completeMillis = isBehind || isFull ? NEVER : checkMillis;
         if (isFull) {
             throw new MirrorStore.Unreachable("it is out of memory; raise its maxmemory, or consume messages", null);
         }
@@ -120,8 +169,7 @@ final class QueueMirror {
 
     private void mirrorCatalog() {
         long changed = coordinationGroup.readLocal(CATALOG, (catalog, _) -> catalog.changed());
-        boolean due = System.nanoTime() - catalogNanos > CATALOG_INTERVAL_NANOS;
-        if (changed == catalogChanged && !due) {
+        if (changed == catalogChanged) {
             return;
         }
         try {
@@ -131,9 +179,9 @@ final class QueueMirror {
                     mirrored,
                     coordinationGroup.read(CATALOG, (catalog, _) -> catalog.list("", null, Integer.MAX_VALUE)));
             catalogChanged = changed;
-            catalogNanos = System.nanoTime();
         } catch (ClusterException _) {
             // Without a majority the catalog does not change either; the next update tries again.
+            fallBehind();
         }
     }
 
@@ -149,6 +197,7 @@ final class QueueMirror {
             while (next != null) {
                 var page = group.askLocal(new ListShards(next, QueueLimits.SHARD_PAGE_MAX));
                 if (page == null) {
+                    fallBehind();
                     return false;
                 }
                 for (var mark : page.shards()) {
@@ -162,6 +211,7 @@ final class QueueMirror {
                 next = page.next();
             }
         } catch (ClusterException _) {
+            fallBehind();
             return false;
         }
         deleted.forEach(known::remove);
@@ -172,7 +222,10 @@ final class QueueMirror {
     }
 
     private boolean mirror(DataGroup group, ShardMirror shard) {
-        var round = shard.round(group);
+        var round = shard.round(group, manifest);
+        if (round.behind()) {
+            fallBehind();
+        }
         isFull |= round.full();
         added.add(round.added());
         removed.add(round.removed());

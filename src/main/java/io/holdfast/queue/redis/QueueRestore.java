@@ -56,7 +56,7 @@ final class QueueRestore {
     private final FeatureLevel featureLevel;
     private final @Nullable SlotTable table;
 
-    private volatile Restored restored = new Restored(false, 0, 0, 0, 0, "");
+    private volatile Restored restored = new Restored(false, 0, 0, 0, 0, "", List.of());
 
     QueueRestore(
             CoordinationGroup coordinationGroup,
@@ -81,18 +81,19 @@ final class QueueRestore {
     /** Runs the restore. */
     void run() {
         try {
+            var manifest = new MirrorManifest(store.manifest());
             advanceSequences();
-            for (var queue : mirrored.settings().entrySet()) {
-                restore(queue.getKey(), queue.getValue());
-            }
-            restored = with(restored, true, "");
+            var queues = mirrored.settings();
+            queues.forEach(this::restore);
+            // Compared afterwards, so that a loss during the restore is found too.
+            restored = with(restored, true, "", manifest.missing(store, queues));
         } catch (MirrorStore.Unreachable | ClusterException | FeatureMissingException | IllegalStateException e) {
-            restored = with(restored, false, String.valueOf(e.getMessage()));
+            restored = with(restored, false, String.valueOf(e.getMessage()), List.of());
         }
     }
 
-    private static Restored with(Restored now, boolean done, String failure) {
-        return new Restored(done, now.queues(), now.messages(), now.refused(), now.expired(), failure);
+    private static Restored with(Restored now, boolean done, String failure, List<String> missing) {
+        return new Restored(done, now.queues(), now.messages(), now.refused(), now.expired(), failure, missing);
     }
 
     /**
@@ -120,7 +121,7 @@ final class QueueRestore {
             define(queue, settings);
         }
         var now = restored;
-        restored = new Restored(false, now.queues() + 1, now.messages(), now.refused(), now.expired(), "");
+        restored = new Restored(false, now.queues() + 1, now.messages(), now.refused(), now.expired(), "", List.of());
     }
 
     private static QueueSettings withoutSizeLimits(QueueSettings settings) {
@@ -221,7 +222,8 @@ final class QueueRestore {
                 all.messages() + taken,
                 all.refused() + outcomes.size() - taken,
                 all.expired() + rows.size() - live.size(),
-                "");
+                "",
+                List.of());
         if (taken < outcomes.size()) {
             if (taken > 0) {
                 store.putProgress(stream, live.get(taken - 1).number());

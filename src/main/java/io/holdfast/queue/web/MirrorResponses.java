@@ -3,6 +3,7 @@ package io.holdfast.queue.web;
 import io.holdfast.cluster.QueueMirrorControl;
 import io.holdfast.cluster.QueueMirrorControl.Restored;
 import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +19,12 @@ final class MirrorResponses {
 
             @Schema(
                     description = "State of the mirror",
-                    allowableValues = {"off", "unreachable", "keeping", "foreign", "restoring"},
+                    allowableValues = {"off", "unreachable", "keeping", "incomplete", "foreign", "restoring"},
                     example = "keeping")
             String state,
+
+            @Schema(description = "Whether Redis is unusable because it is a replica")
+            boolean replica,
 
             @Schema(description = "The cluster whose queues the mirror contains; empty if unknown")
             String cluster,
@@ -39,6 +43,7 @@ final class MirrorResponses {
             return new MirrorView(
                     node,
                     view.state().name().toLowerCase(Locale.ROOT),
+                    view.replica(),
                     view.cluster(),
                     view.added(),
                     view.removed(),
@@ -48,7 +53,7 @@ final class MirrorResponses {
 
     @Schema(name = "Restore")
     record RestoreView(
-            @Schema(description = "Whether the restore is complete")
+            @Schema(description = "Whether all that the mirror had was restored; see `missing`")
             boolean done,
 
             @Schema(description = "Restored queues") long queues,
@@ -61,7 +66,10 @@ final class MirrorResponses {
             long expired,
 
             @Schema(description = "Why the restore stopped early; otherwise empty")
-            String failure) {
+            String failure,
+
+            @Schema(description = "What the mirror is known to have lacked, once the restore is done")
+            List<String> missing) {
 
         static RestoreView of(Restored restored) {
             return new RestoreView(
@@ -70,7 +78,8 @@ final class MirrorResponses {
                     restored.messages(),
                     restored.refused(),
                     restored.expired(),
-                    restored.failure());
+                    restored.failure(),
+                    restored.missing());
         }
     }
 }

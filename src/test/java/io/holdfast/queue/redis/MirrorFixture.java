@@ -1,10 +1,12 @@
 package io.holdfast.queue.redis;
 
 import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import io.holdfast.cache.redis.CommandTimeout;
+import io.holdfast.cluster.QueueMirrorControl.Restored;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Request;
 import io.holdfast.placement.HashSlots;
@@ -25,6 +27,7 @@ import io.holdfast.queue.catalog.QueueCatalogCommand;
 import io.holdfast.queue.catalog.QueueCatalogCommand.Define;
 import io.holdfast.queue.catalog.QueueCatalogResult.Defined;
 import io.holdfast.queue.shard.QueuePrimitive;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.RedisServer;
 import io.holdfast.testing.RedisUser;
 import io.holdfast.web.InMemoryCoordinationGroup;
@@ -35,7 +38,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
-import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
+import org.springframework.data.redis.connection.RedisConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -59,7 +62,7 @@ final class MirrorFixture implements AutoCloseable {
     }
 
     /** @param way the mirror's Redis connection settings */
-    MirrorFixture(RedisStandaloneConfiguration way, String clusterId) {
+    MirrorFixture(RedisConfiguration way, String clusterId) {
         consensus = new InMemoryCoordinationGroup(List.of(CATALOG)).named(clusterId);
         factory = new LettuceConnectionFactory(way, timeout.clientConfiguration());
         factory.afterPropertiesSet();
@@ -80,6 +83,16 @@ final class MirrorFixture implements AutoCloseable {
 
     void pass(Duration time) {
         nowMillis.addAndGet(time.toMillis());
+    }
+
+    /** Restores another cluster's mirror, and waits until the mirror belongs to this cluster. */
+    Restored restore() {
+        assertThat(worker.restore()).isNull();
+        Eventually.until(() -> {
+            assertThat(worker.view().restored().failure()).isEmpty();
+            return !store.owner().startsWith("restoring");
+        });
+        return worker.view().restored();
     }
 
     /** Updates the mirror until there is nothing more to do. */

@@ -22,8 +22,11 @@ import io.holdfast.queue.QueueCommand.Drop;
 import io.holdfast.queue.QueueCommand.Purge;
 import io.holdfast.queue.QueueQuery.OfShard;
 import io.holdfast.queue.QueueQueryResult.MessageView;
+import io.holdfast.queue.QueueResult.Delivered;
 import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.SettingsVariant;
+import io.holdfast.queue.Settlement;
+import io.holdfast.queue.Settlement.Verdict;
 import io.holdfast.queue.catalog.QueueCatalogCommand;
 import io.holdfast.queue.catalog.QueueCatalogCommand.Delete;
 import io.holdfast.queue.catalog.QueueDefinition;
@@ -31,13 +34,13 @@ import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.NeedsRedis;
 import io.holdfast.testing.RedisServer;
-import io.lettuce.core.RedisClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -102,11 +105,7 @@ class MirrorTest {
     }
 
     private void restore() {
-        assertThat(cluster.worker.restore()).isNull();
-        Eventually.until(() -> {
-            assertThat(cluster.worker.view().restored().failure()).isEmpty();
-            return !cluster.store.owner().startsWith("restoring");
-        });
+        assertThat(cluster.restore().missing()).isEmpty();
     }
 
     @Test
@@ -168,6 +167,28 @@ class MirrorTest {
         cluster.mirror();
 
         assertThat(cluster.mirrored()).isEqualTo(left);
+    }
+
+    /** A count that missed a state would keep finished messages, or make each check write the stream anew. */
+    @Test
+    void checkOfAnIntactMirrorChangesNothingWhateverTheStatesOfItsMessages() {
+        cluster.define(QueueSettings.DEFAULT);
+        send(3);
+        cluster.send(grouped("a", "first"));
+        cluster.send(grouped("a", "blocked"));
+        cluster.send(new NewMessage(null, null, 0, 0, 600_000, 0, payload("delayed")));
+        var received = (Delivered) cluster.ask(new QueueCommand.Receive(JOBS, 2, 1 << 20, 600_000, "", 1));
+        var lease = received.leases().getFirst();
+        var burial = new Settlement(lease.message(), lease.lease(), lease.nonce(), Verdict.BURY, 0, null);
+        cluster.ask(new QueueCommand.Settle(JOBS, List.of(burial)));
+        cluster.mirror();
+
+        cluster.pass(Duration.ofMinutes(1));
+        cluster.mirror();
+
+        assertThat(cluster.messages()).extracting(MessageView::state).contains(MessageState.values());
+        assertThat(cluster.worker.view().added()).isEqualTo(cluster.messages().size());
+        assertThat(cluster.worker.view().removed()).isZero();
     }
 
     private void stay() {
@@ -419,6 +440,7 @@ class MirrorTest {
         assertThat(cluster.mirrored()).isEmpty();
         assertThat(cluster.store.queues()).isEmpty();
         assertThat(cluster.store.sequences()).isEmpty();
+        assertThat(cluster.store.manifest()).isEmpty();
     }
 
     @Test
@@ -464,15 +486,13 @@ class MirrorTest {
         cluster.mirror();
         numbers.forEach(number -> cluster.ask(new Cancel(JOBS, number)));
 
-        new ShardMirror(STREAM, cluster.store, InstantSource.system()).round(cluster.group(JOBS));
+        new ShardMirror(STREAM, cluster.store, InstantSource.system()).round(cluster.group(JOBS), new HashMap<>());
 
         assertThat(cluster.mirrored()).isEmpty();
     }
 
     private void limitMemory(String bytes) {
-        try (var client = RedisClient.create("redis://127.0.0.1:" + redis.port())) {
-            client.connect().sync().configSet("maxmemory", bytes);
-        }
+        redis.call(commands -> commands.configSet("maxmemory", bytes));
     }
 
     @Test
