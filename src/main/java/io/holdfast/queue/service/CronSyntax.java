@@ -4,11 +4,14 @@ import io.holdfast.core.Bounds;
 import io.holdfast.web.RequestInput;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.scheduling.support.CronExpression;
 
@@ -35,6 +38,17 @@ public final class CronSyntax {
     /** The number of values of each field, beginning with the seconds. */
     private static final List<Integer> FIELD_SIZES = List.of(60, 60, 24, 31, 12, 7);
 
+    private static final List<String> FIELD_NAMES =
+            List.of("second", "minute", "hour", "day of month", "month", "day of week");
+    private static final List<String> FIELD_RANGES =
+            List.of("0 to 59", "0 to 59", "0 to 23", "1 to 31", "1 to 12", "0 to 7");
+
+    /** A line of a crontab: a macro or five fields, followed by a word that is neither a day of the week nor a year. */
+    private static final Pattern WITH_COMMAND = Pattern.compile(
+            "(@[a-z]+|[^ =@]+( [^ ]+){4}) (?![\\d*?]|L\\b|SUN|MON|TUE|WED|THU|FRI|SAT).+", Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern NUMBERED_WEEKDAY = Pattern.compile("(^|[,-])\\d");
+
     private static final int HOUR = 2;
     private static final int DAY_OF_MONTH = 3;
     private static final int DAY_OF_WEEK = 5;
@@ -53,14 +67,28 @@ public final class CronSyntax {
             check(cron);
             return cron;
         } catch (IllegalArgumentException | DateTimeException e) {
-            var cause = NestedExceptionUtils.getMostSpecificCause(e) instanceof NumberFormatException
-                    ? "each value must be a number, or a name of three letters such as MON or JAN"
-                    : e.getMessage();
-            throw new IllegalArgumentException("\"cron\" cannot be " + RequestInput.quoted(cron) + ": " + cause, e);
+            throw new IllegalArgumentException(
+                    "\"cron\" cannot be " + RequestInput.quoted(cron) + ": " + e.getMessage(), e);
         }
     }
 
+    /** Describes how a valid expression is probably misread; null if there is no such risk, or no expression. */
+    public static @Nullable String warning(@Nullable String cron) {
+        // Six fields with a question mark are the usual form in Quartz.
+        boolean isQuartz = cron != null && cron.contains("?") && fields(cron).size() == cron.split(" ", -1).length;
+        return cron != null
+                        && isQuartz
+                        && NUMBERED_WEEKDAY
+                                .matcher(fields(cron).get(DAY_OF_WEEK))
+                                .find()
+                ? "day of week 1 is Monday here, but Sunday in Quartz; use the names SUN to SAT"
+                : null;
+    }
+
     private static void check(String cron) {
+        require(
+                cron.startsWith("@every") || !WITH_COMMAND.matcher(cron).matches(),
+                "it must not include a command; specify only the times, and put the job in \"message\"");
         if (cron.startsWith("@")) {
             require(
                     CronExpression.isValidExpression(cron),
@@ -80,7 +108,8 @@ public final class CronSyntax {
         if (!WILDCARDS.contains(weekday)) {
             require(
                     WILDCARDS.contains(fields.get(DAY_OF_MONTH)),
-                    "restricting both the day of month and the day of week is ambiguous; set one of them to *");
+                    "restricting both the day of month and the day of week is ambiguous; for a day such as the first"
+                            + " Monday of the month, use * and MON#1, and for days that match either field, use two schedules");
             require(
                     !OPEN_STEP.matcher(weekday).find(),
                     "a step over the days of the week is ambiguous; list them, as in MON,WED");
@@ -94,7 +123,31 @@ public final class CronSyntax {
                 isAtMost(DAYS_BEFORE_LAST, fields.get(DAY_OF_MONTH), DAYS_BEFORE_LAST_MAX),
                 "not every month has that day; use at most L-" + DAYS_BEFORE_LAST_MAX);
         require(!EDGE_WEEKDAY.matcher(fields.get(DAY_OF_MONTH)).find(), "use W with the days 2 to 27, or use LW");
+        IntStream.range(0, fields.size()).forEach(index -> checkField(index, fields.get(index)));
         require(parse(cron).next(LocalDate.EPOCH.atStartOfDay()) != null, "it never matches; check the day and month");
+    }
+
+    /** Parses one field alone, because Spring's messages quote an expression with seconds, and name no field. */
+    private static void checkField(int index, String field) {
+        var alone = new ArrayList<>(Collections.nCopies(FIELD_SIZES.size(), "*"));
+        alone.set(index, field);
+        try {
+            var unused = CronExpression.parse(String.join(" ", alone));
+        } catch (IllegalArgumentException | DateTimeException e) {
+            var cause = NestedExceptionUtils.getMostSpecificCause(e);
+            var text = String.valueOf(cause.getMessage());
+            String rule;
+            if (text.startsWith("Minimum value")) {
+                rule = "a range cannot wrap around; split it, as in 22-23,0-6 or FRI-SAT,SUN-MON";
+            } else if (text.startsWith("Incrementer delta")) {
+                rule = "a step must be 1 or higher";
+            } else {
+                rule = "each value must be a number from " + FIELD_RANGES.get(index)
+                        + (index > DAY_OF_MONTH ? ", or a name of three letters such as JAN or MON" : "");
+            }
+            throw new IllegalArgumentException(
+                    "the " + FIELD_NAMES.get(index) + " " + field + " is invalid; " + rule, e);
+        }
     }
 
     private static boolean isAtMost(Pattern number, String field, int max) {

@@ -85,11 +85,34 @@ class ScheduleCalendarTest {
             0 0 31w * *           | 2 to 27
             0 0 * * monday        | three letters
             @reboot               | @daily
+            30 2 * * * /bin/a.sh  | must not include a command
+            30 2 * * * backup x=1 | must not include a command
+            @daily backup         | must not include a command
+            0 22-6 * * *          | the hour 22-6 is invalid; a range cannot wrap around
+            0 0 * * FRI-MON       | the day of week FRI-MON is invalid; a range cannot wrap around
+            60 * * * *            | the minute 60 is invalid; each value must be a number from 0 to 59
+            0 0 1-7 * MON         | MON#1
             """)
     void ambiguousOrImpossibleExpressionIsRejected(String cron, String cause) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> CronSyntax.normalize(cron))
-                .withMessageContaining(cause);
+                .withMessageContaining(cause)
+                .withMessageNotContaining("in cron expression");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0 0 12 ? * 2-6     | true
+            0 0 12 ? * 6L      | true
+            0 0 12 ? * MON,4#2 | true
+            0 0 12 ? * MON#2   | false
+            0 0 12 1 * ?       | false
+            0 0 12 * * 2-6     | false
+            0 12 ? * 2-6       | false
+            @daily             | false
+            """)
+    void onlyNumberedWeekdaysInTheFormOfQuartzGetAWarning(String cron, boolean warns) {
+        assertThat(CronSyntax.warning(CronSyntax.normalize(cron)) != null).isEqualTo(warns);
     }
 
     @Test
