@@ -50,6 +50,9 @@ public interface FeatureBound {
     /** The level from which a prefetched delivery expires without a failure. */
     int PREFETCH = 8;
 
+    /** The level from which a shard tracks all messages of its schedules, and reports full message groups. */
+    int SCHEDULE_RUNS = 8;
+
     /** The level whose greetings identify their process and report links. Each pair of nodes uses that if both can. */
     int LINK_REPORTS = 8;
 

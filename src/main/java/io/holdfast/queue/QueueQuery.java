@@ -54,12 +54,14 @@ public sealed interface QueueQuery<A extends QueueQueryResult> extends RemoteQue
             @Since(FeatureBound.ISOLATION) Selection selection) implements QueueQuery<QueueQueryResult.GroupViews> {
 
         public enum Selection {
-            /** The groups that have messages other than dead letters, by name. */
+            /** The groups that have messages, by name. */
             ALL,
             /** The paused groups, by name. */
             PAUSED,
             /** The groups with the most ready messages among those that one query scans. */
-            LARGEST
+            LARGEST,
+            /** The groups that have reached their limit, by name. Requires {@link FeatureBound#SCHEDULE_RUNS}. */
+            FULL
         }
 
         public Groups(Shard shard, String after, int limit) {

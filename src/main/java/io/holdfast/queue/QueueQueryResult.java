@@ -46,7 +46,10 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
             @Since(FeatureBound.REVISED_RULES) @Nullable EndedRedrive lastRedrive,
             @Since(FeatureBound.TOPICS) @Nullable Flow flow,
             @Since(FeatureBound.ISOLATION) boolean full,
-            @Since(FeatureBound.ISOLATION) int pausedGroups)
+            @Since(FeatureBound.ISOLATION) int pausedGroups,
+            @Since(FeatureBound.SCHEDULE_RUNS) int fullGroups,
+            @Since(FeatureBound.SCHEDULE_RUNS) int schedules,
+            @Since(FeatureBound.SCHEDULE_RUNS) int skippingSchedules)
             implements QueueQueryResult {}
 
     /**

@@ -19,7 +19,7 @@ public record ScheduleDefinition(Timing timing, Overlap overlap, long catchUpMil
     /** A cron expression in a time zone, or else a period. Replicas only compare it. */
     public record Timing(@Nullable String cron, long everyMillis, String zone) {}
 
-    /** What happens to an occurrence while the previous message is ready, delayed or in flight. */
+    /** What happens to an occurrence while an earlier message is ready, delayed or in flight. */
     public enum Overlap {
         SKIP,
         ALLOW

@@ -47,4 +47,8 @@ public record ScheduleHistory(
     public ScheduleHistory withManualRun(long message, long at) {
         return new ScheduleHistory(sent, skips, consecutiveSkips, lastOccurrence, message, at);
     }
+
+    public ScheduleHistory withoutConsecutiveSkips() {
+        return new ScheduleHistory(sent, skips, 0, lastOccurrence, lastMessage, lastMessageAt);
+    }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** The replicated state of one schedule. */
 public record ScheduleRow(ScheduleId id, ScheduleDefinition definition, ScheduleStatus status) {
 
-    private static final int FIXED_HEAP_BYTES = 520;
+    private static final int FIXED_HEAP_BYTES = 560;
 
     public ScheduleRow withProgress(long due, long retryAt, @Nullable SkipReason blocked, ScheduleHistory history) {
         var next = new ScheduleStatus(

@@ -26,4 +26,9 @@ public record ScheduleStatus(
     public long wakesAt() {
         return paused ? NEVER : Math.max(due, retryAt);
     }
+
+    /** Whether the schedule is active, and has skipped its last two occurrences. */
+    public boolean isSkipping() {
+        return !paused && history.consecutiveSkips() > 1;
+    }
 }

@@ -14,5 +14,7 @@ public enum WaitReason {
     GROUP_CONCURRENCY,
     GROUP_RATE,
     /** Receiving from its group is paused. */
-    GROUP_PAUSED
+    GROUP_PAUSED,
+    /** The message is delayed until an earlier run of its schedule ends. Occurs only from feature level 8. */
+    SCHEDULE_OVERLAP
 }

@@ -65,6 +65,7 @@ final class OperationAccess {
             .row(OPERATOR, NAMED, "redriveQueue", "cancelRedrive")
             // These omit the message unless the caller is a writer.
             .row(READER, NAMED, "getSchedule", "listSchedules")
+            .row(READER, LISTED, "listAllSchedules")
             .row(WRITER, NAMED, "defineSchedule", "deleteSchedule", "pauseSchedule", "resumeSchedule", "runSchedule")
             .row(READER, ALL, "getMirror")
             .row(OPERATOR, ALL, "discardMirror", "restoreMirror")

@@ -36,6 +36,11 @@ public interface DefinitionKind<S> {
     /** Reads one page of the resources linearizably, ordered by name. */
     List<Stored<S>> list(String prefix, @Nullable String after, int limit);
 
+    /** Describes what is probably not intended about a valid definition, whether or not it changes anything. */
+    default List<String> warnings(String name, S requested) {
+        return List.of();
+    }
+
     /** Starts a dry run from the current definitions, on behalf of the current caller. */
     DryRun<S> dryRun();
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.web.Http;
 import io.holdfast.web.InMemoryCoordinationGroup;
+import io.holdfast.web.Page;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -45,7 +46,7 @@ class ScheduleAccessTest {
     void readerSeesTheScheduleButNotItsMessage() {
         var reader = admin.with("reader");
 
-        for (var path : List.of(queue + "/schedules/a", queue + "/schedules")) {
+        for (var path : List.of(queue + "/schedules/a", queue + "/schedules", "/api/v1/schedules?prefix=" + name)) {
             assertThat(reader.get(path).text()).contains("@yearly").doesNotContain("confidential");
         }
         assertThat(reader.post("/api/v1/definitions/plan", file).status()).isEqualTo(403);
@@ -78,5 +79,16 @@ class ScheduleAccessTest {
         assertThat(writer.put(queue + "/schedules/c", SETTINGS).code()).isEqualTo("schedule-limit");
         assertThat(writer.post("/api/v1/definitions/plan", file).detail()).contains("schedules-max");
         assertThat(writer.put(queue + "/schedules/b", SETTINGS).status()).isEqualTo(200);
+    }
+
+    @Test
+    void listOfAllSchedulesShowsOnlyTheQueuesOfTheKey() {
+        var other = admin.with("writer", "queue:" + name + "-");
+        var own = "/api/v1/schedules?prefix=" + name + "-";
+
+        assertThat(other.get("/api/v1/schedules").status()).isEqualTo(403);
+        assertThat(other.get("/api/v1/schedules?prefix=" + name).status()).isEqualTo(403);
+        assertThat(other.get(own + "&cursor=" + Page.cursorAfter(name + "\na")).text())
+                .isEqualTo("{\"schedules\":[]}");
     }
 }

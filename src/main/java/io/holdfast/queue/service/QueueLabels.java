@@ -58,6 +58,7 @@ public final class QueueLabels {
     private static boolean needsAttention(ShardFigures shard) {
         var view = shard.view();
         return view.dead() > 0
+                || view.fullGroups() > 0
                 || view.counts().skipped() > 0
                 || shard.usedPercent() >= Limit.WARNING_PERCENT
                 || Math.max(view.oldestReadyMillis(), shard.oldestBlockedMillis()) > WAIT_MILLIS_MAX;

@@ -67,6 +67,11 @@ final class QueueMeters {
                 "holdfast.queue.throttled.groups",
                 "Message groups that wait only for their rate",
                 Flow::throttledGroups);
+        gauges.sum(
+                "holdfast.queue.full.groups",
+                "Message groups that reject messages because they have reached their limit",
+                null,
+                shard -> shard.view().fullGroups());
         flowGauge("holdfast.queue.deduplication.ids", "Ids in the deduplication window", Flow::deduplicationIds);
         gauges.longest(
                 "holdfast.queue.oldest.blocked",

@@ -62,11 +62,7 @@ class ScheduleConfiguration {
     }
 
     private static boolean needsAttention(ScheduleRow row, InstantSource clock) {
-        return isSkipping(row) || latenessMillis(row, clock) > QueueMeters.PAUSE.toMillis();
-    }
-
-    private static boolean isSkipping(ScheduleRow row) {
-        return !row.status().paused() && row.status().history().consecutiveSkips() > 1;
+        return row.status().isSkipping() || latenessMillis(row, clock) > QueueMeters.PAUSE.toMillis();
     }
 
     private static long latenessMillis(ScheduleRow row, InstantSource clock) {
@@ -83,7 +79,7 @@ class ScheduleConfiguration {
                 "holdfast.schedules.skipping",
                 "Active schedules that have skipped their last two occurrences",
                 null,
-                row -> isSkipping(row) ? 1 : 0);
+                row -> row.status().isSkipping() ? 1 : 0);
         gauges.longest(
                 "holdfast.schedule.lateness",
                 "How long the most overdue occurrence has waited",

@@ -8,6 +8,7 @@ import io.holdfast.core.FeatureMissingException;
 import io.holdfast.core.NameSyntax;
 import io.holdfast.core.Result;
 import io.holdfast.queue.NewMessage;
+import io.holdfast.queue.QueueName;
 import io.holdfast.queue.QueueQuery;
 import io.holdfast.queue.QueueResult;
 import io.holdfast.queue.QueueResult.ScheduleChanged;
@@ -21,6 +22,7 @@ import io.holdfast.queue.ScheduleId;
 import io.holdfast.queue.ScheduleQuery.ListSchedules;
 import io.holdfast.queue.ScheduleQuery.SchedulePage;
 import io.holdfast.queue.ScheduleRow;
+import io.holdfast.queue.Shard;
 import io.holdfast.queue.catalog.QueueDefinition;
 import io.holdfast.web.CatalogQuotas;
 import io.holdfast.web.ProblemException;
@@ -114,6 +116,47 @@ public final class ScheduleOperations {
         var next = page.next();
         return new SchedulePage(
                 page.rows().stream().filter(isListed).toList(), next != null && isListed.test(next) ? next : null);
+    }
+
+    /**
+     * A page of the schedules of the queues with this prefix, ordered by queue and name.
+     *
+     * @param from the first schedule of the page; null for the first page
+     */
+    public SchedulePage listAll(String prefix, @Nullable ScheduleId from, int limit) {
+        var first = prefix.isEmpty() ? null : new ScheduleId(new Shard(new QueueName(prefix), 0), "");
+        var start = from == null || (first != null && from.compareTo(first) < 0) ? first : from;
+        var rows = new TreeMap<ScheduleId, ScheduleRow>();
+        var unread = new TreeMap<ScheduleId, ScheduleRow>();
+        for (var group : shardRouter.groups()) {
+            var page = read(group, new ListSchedules(start, limit));
+            page.rows().stream()
+                    .filter(row -> hasPrefix(row, prefix) && isCurrent(row, group))
+                    .forEach(row -> rows.put(row.id(), row));
+            var next = page.next();
+            if (next != null && hasPrefix(next, prefix)) {
+                unread.put(next.id(), next);
+            }
+        }
+        // The page ends where the shortest page of a data group ends, or the next one would omit schedules.
+        rows.values().stream().skip(limit).findFirst().ifPresent(row -> unread.put(row.id(), row));
+        return unread.isEmpty()
+                ? new SchedulePage(List.copyOf(rows.values()), null)
+                : new SchedulePage(
+                        List.copyOf(rows.headMap(unread.firstKey()).values()),
+                        unread.firstEntry().getValue());
+    }
+
+    private static boolean hasPrefix(ScheduleRow row, String prefix) {
+        return row.id().shard().queue().value().startsWith(prefix);
+    }
+
+    /** False for a schedule of a deleted queue, whose shard is about to be dropped. */
+    private boolean isCurrent(ScheduleRow row, DataGroup group) {
+        var shard = row.id().shard();
+        var known = shardRouter.known(shard.queue());
+        var queue = known == null ? shardRouter.find(shard.queue()) : known;
+        return queue != null && shardRouter.groupOf(queue, shard).name().equals(group.name());
     }
 
     /** The schedules of all queues, by the name of the queue. */

@@ -43,8 +43,9 @@ public final class ScheduleProblems {
             case OVERLAP ->
                 Problem.of(
                         OVERLAP,
-                        "the previous message of " + id.name() + " is ready, delayed or in flight; wait until it is"
-                                + " settled, cancel it, or set \"overlap\" to allow");
+                        "an earlier message of " + id.name() + " is ready, delayed or in flight; wait until it is"
+                                + " settled, or set \"overlap\" to allow. If its job hangs, stop the worker, so that the message is redelivered"
+                                + " after its visibility timeout");
             case SCHEDULES_MAX ->
                 Problem.of(LIMIT, queue + " has reached its limit of schedules; delete some, or use another queue")
                         .with("limit", ScheduleDefinition.PER_QUEUE_MAX);

@@ -202,13 +202,14 @@ final class BacklogPaging {
     }
 
     /**
-     * Whether the message is unchanged since it was sent, without a group, a delivery or a deadline, so that its
-     * header has all its state.
+     * Whether the message is unchanged since it was sent, without a group, a schedule, a delivery or a deadline, so
+     * that its header has all its state.
      */
     private boolean isPlain(int row) {
         var slab = state.slab;
         return (slab.flags(row) & ~MessageFlags.RETURNED) == MessageState.READY.ordinal()
                 && slab.group(row) == MessageSlab.NONE
+                && !state.runs.contains(slab.number(row))
                 && slab.attempts(row) == 0
                 && slab.lease(row) == 0
                 && slab.due(row) == MessageSlab.NEVER;

@@ -71,9 +71,12 @@ final class DeliveryOutlook {
                 : new Waiting(WaitReason.RATE, remaining(state.rate.opens));
     }
 
-    /** Why the message cannot be received; null if it can, or if it is not a ready message. */
+    /** Why the message cannot be received; null if it can, or if it is neither ready nor held. */
     @Nullable
     Waiting ofMessage(int row) {
+        if (row != MessageSlab.NONE && state.runs.isHeld(row)) {
+            return new Waiting(WaitReason.SCHEDULE_OVERLAP, 0);
+        }
         if (!state.follows(RECLAMATION) || row == MessageSlab.NONE || state.slab.state(row) != MessageState.READY) {
             return null;
         }

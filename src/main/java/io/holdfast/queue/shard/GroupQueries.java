@@ -9,6 +9,7 @@ import io.holdfast.queue.QueueQueryResult.GroupViews;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Answers the queries about the message groups of a shard. Each scans a bounded number and changes nothing. */
 final class GroupQueries {
@@ -23,13 +24,14 @@ final class GroupQueries {
 
     GroupViews page(QueueQuery.Groups query) {
         return switch (query.selection()) {
-            case ALL -> all(query);
+            case ALL -> byName(query, _ -> true);
+            case FULL -> byName(query, state.groups::isFull);
             case PAUSED -> paused(query);
             case LARGEST -> largest(query);
         };
     }
 
-    private GroupViews all(QueueQuery.Groups query) {
+    private GroupViews byName(QueueQuery.Groups query, Predicate<MessageGroup> isListed) {
         var views = new ArrayList<GroupView>();
         var last = query.after();
         int looked = 0;
@@ -38,7 +40,7 @@ final class GroupQueries {
                 return new GroupViews(views, last);
             }
             last = group.name;
-            if (group.alive() > 0) {
+            if (isListed.test(group)) {
                 views.add(view(group.name));
             }
         }
@@ -55,7 +57,6 @@ final class GroupQueries {
     private GroupViews largest(QueueQuery.Groups query) {
         var scanned = scan(query.after());
         var views = scanned.stream()
-                .filter(group -> group.alive() > 0)
                 .sorted(Comparator.comparingInt(MessageGroup::ready).reversed())
                 .limit(query.limit())
                 .map(group -> view(group.name))
@@ -76,7 +77,9 @@ final class GroupQueries {
     }
 
     private boolean isDelayedBySender(MessageGroup group) {
-        return state.isBehindDelay(group, group.firstReady()) && state.slab.attempts(group.firstDelayed()) == 0;
+        return state.isBehindDelay(group, group.firstReady())
+                && state.slab.attempts(group.firstDelayed()) == 0
+                && !state.runs.isHeld(group.firstDelayed());
     }
 
     /** Iterates, because a stream would first count all remaining groups. */
@@ -106,7 +109,7 @@ final class GroupQueries {
                 group.ready(),
                 group.inFlight,
                 group.delayed(),
-                !group.waiting,
+                !group.waiting && (group.alive() > 0 || sendingPaused || receivingPaused),
                 new DeliveryOutlook(state, now).ofMessage(group.firstReady()),
                 hasDetails ? group.members - group.alive() : 0,
                 hasDetails ? now - Math.min(now, group.readySince()) : 0,

@@ -32,6 +32,10 @@ final class MessageGroups {
     /** Number of groups that have places. */
     int withPlaces;
 
+    /** Number of groups that have reached {@code groupMessagesMax}. */
+    int full;
+
+    private long membersMax;
     private int withPriorities;
 
     MessageGroups(MessageSlab slab) {
@@ -91,6 +95,24 @@ final class MessageGroups {
             withPriorities++;
         }
         return group.readyList(priority);
+    }
+
+    /** @param limit the most messages of one group, dead letters included; 0 for no limit */
+    void limit(long limit) {
+        if (limit != membersMax) {
+            membersMax = limit;
+            full = (int) byName.values().stream().filter(this::isFull).count();
+        }
+    }
+
+    boolean isFull(MessageGroup group) {
+        return membersMax > 0 && group.members >= membersMax;
+    }
+
+    void addMembers(MessageGroup group, int count) {
+        full -= isFull(group) ? 1 : 0;
+        group.members += count;
+        full += isFull(group) ? 1 : 0;
     }
 
     void remove(MessageGroup group) {

@@ -47,7 +47,7 @@ final class MessageLifecycle {
         state.index.append(row);
         state.bytes += size;
         if (group != null) {
-            group.members++;
+            state.groups.addMembers(group, 1);
         }
         if (newMessage.delayMillis() == 0) {
             markReady(row, available);
@@ -296,6 +296,7 @@ final class MessageLifecycle {
 
     /** Redrives a dead letter: requeues it as if it were new, but keeps its number. */
     void redrive(QueueStepContext step, int row) {
+        state.runs.adopt(slab.number(row));
         state.unlink(row);
         notes.put(row, FailureNote.NOTHING);
         slab.flags(
@@ -315,7 +316,7 @@ final class MessageLifecycle {
 
     /** Changes the delay or the priority of a ready or delayed message. Its time to live moves with the delay. */
     void reschedule(QueueStepContext step, int row, long delayMillis, int priority) {
-        boolean delayed = slab.state(row) == MessageState.DELAYED;
+        boolean delayed = slab.state(row) == MessageState.DELAYED && !state.runs.isHeld(row);
         if (priority < 0 && (delayMillis < 0 || (delayMillis == 0 && !delayed))) {
             return;
         }
@@ -334,6 +335,19 @@ final class MessageLifecycle {
         } else {
             becomeDelayed(step, row, available);
         }
+    }
+
+    /** Delays a ready message without a deadline, see {@link ScheduleRuns}. It keeps the time of its wait. */
+    void hold(int row) {
+        state.unlink(row);
+        slab.state(row, MessageState.DELAYED);
+        enter(row, NO_CONSUMER);
+    }
+
+    /** Makes a held message ready again. */
+    void endHold(int row) {
+        state.unlink(row);
+        becomeReady(row, slab.since(row));
     }
 
     /** Deletes the message, whatever its state. */
@@ -418,10 +432,11 @@ final class MessageLifecycle {
             storage.removeExtras(slab.number(row));
         }
         storage.removeMessage(slab.number(row), slab.is(row, MessageFlags.NOTED));
+        state.runs.remove(slab.number(row));
         state.bytes -= slab.size(row);
         state.free(row);
         if (group != null) {
-            group.members--;
+            state.groups.addMembers(group, -1);
             state.refresh(group);
         }
     }

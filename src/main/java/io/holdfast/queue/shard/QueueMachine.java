@@ -84,7 +84,8 @@ import org.jspecify.annotations.Nullable;
  * <li>INV-6 memory and storage agree: a machine that was restored from a snapshot behaves like the original;
  * <li>INV-7 the work of a step is bounded: no command and no clock tick touches more than some thousands of messages,
  * however many there are, except that a publication makes up to 100 copies for each subscription;
- * <li>INV-8 no delivery exceeds the concurrency of an unordered group, or a rate.
+ * <li>INV-8 no delivery exceeds the concurrency of an unordered group, or a rate;
+ * <li>INV-9 no message of a schedule with {@code overlap: skip} is delivered while another one is in flight.
  * </ul>
  */
 public final class QueueMachine implements Machine<MessagingCommand>, QueryableMachine<MessagingCommand> {
@@ -187,6 +188,7 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
             shard = new ShardState(keyValueStore, command.shard(), step.at().sequence(), command.birth(), paging);
             shard.version = command.version();
             shard.settings = command.settings();
+            shard.groups.limit(shard.settings.groupMessagesMax());
             shards.put(command.shard(), shard);
             topics.add(shard);
             step.emit(new QueueEvent.ShardMade(shard.shard, shard.birth));
@@ -407,8 +409,9 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
         for (var shard : ShardSnapshot.load(rows, keyValueStore, paging)) {
             shards.put(shard.shard, shard);
             topics.add(shard);
-            shardTimers.follow(shard);
         }
         schedules.load(rows, shards);
+        // Whether a held message is due depends on its schedule.
+        shards.values().forEach(shardTimers::follow);
     }
 }

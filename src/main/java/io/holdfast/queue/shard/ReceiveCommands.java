@@ -157,7 +157,7 @@ final class ReceiveCommands {
     private int firstOf(ReadyList readyList) {
         state.paging.bringFront();
         int row = isWanted() ? readyList.first() : MessageSlab.NONE;
-        while (row != MessageSlab.NONE && isOver(row)) {
+        while (row != MessageSlab.NONE && isSetAside(row)) {
             row = readyList.first();
         }
         return full ? MessageSlab.NONE : row;
@@ -165,7 +165,7 @@ final class ReceiveCommands {
 
     private @Nullable MessageGroup nextGroup() {
         var group = state.groups.turns.first();
-        while (group != null && (isOver(group.firstReady()) || isDeferred(group))) {
+        while (group != null && (isSetAside(group.firstReady()) || isDeferred(group))) {
             group = state.groups.turns.first();
         }
         return full ? null : group;
@@ -183,21 +183,26 @@ final class ReceiveCommands {
 
     private int firstOf(MessageGroup group) {
         int row = isWanted() && !state.groupRates.holdsBack(group.name) ? state.firstOf(group) : MessageSlab.NONE;
-        while (row != MessageSlab.NONE && isOver(row)) {
+        while (row != MessageSlab.NONE && isSetAside(row)) {
             row = state.firstOf(group);
         }
         return full ? MessageSlab.NONE : row;
     }
 
     /**
-     * Expires the message if its time to live has expired; returns whether it did. A receive ends after {@link
-     * QueueLimits#SWEEP_MAX} expired messages.
+     * Expires the message if its time to live has expired, or holds it if it would overlap another run of its schedule;
+     * returns whether it did. A receive ends after {@link QueueLimits#SWEEP_MAX} such messages.
      */
-    private boolean isOver(int row) {
-        if (full || state.slab.expires(row) > step.millis() || !maySweep()) {
+    private boolean isSetAside(int row) {
+        boolean hasExpired = state.slab.expires(row) <= step.millis();
+        if (full || !(hasExpired || state.runs.wouldOverlap(row)) || !maySweep()) {
             return false;
         }
-        lifecycle.expire(step, row);
+        if (hasExpired) {
+            lifecycle.expire(step, row);
+        } else {
+            lifecycle.hold(row);
+        }
         return true;
     }
 

@@ -1,6 +1,7 @@
 package io.holdfast.queue.shard;
 
 import io.holdfast.core.Command;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.NewMessage;
 import io.holdfast.queue.QueueCommand;
@@ -36,7 +37,7 @@ final class ScheduleCommands {
     private final Map<Shard, ShardState> shards;
     private final QueueStepContext step;
 
-    /** The shards that may have received a message. */
+    /** The shards that may have received a message, or whose held messages may have become due. */
     final Set<Shard> touched = new TreeSet<>();
 
     ScheduleCommands(ScheduleTable table, Map<Shard, ShardState> shards, QueueStepContext step) {
@@ -78,6 +79,7 @@ final class ScheduleCommands {
         var status = old == null
                 ? restarted(command, principal, command.activity() == Activity.PAUSED, ScheduleHistory.EMPTY)
                 : changed(old, command, principal);
+        touched.add(shard.shard);
         table.put(shard, new ScheduleRow(command.id(), command.definition(), status));
         return new ScheduleChanged(old == null, status);
     }
@@ -91,7 +93,7 @@ final class ScheduleCommands {
         if (paused != old.paused()
                 || !row.definition().timing().equals(command.definition().timing())) {
             var history = blocked == null ? old.history() : old.history().withSkips(blocked, 1, old.due());
-            return restarted(command, isSame ? old.principal() : caller, paused, history);
+            return restarted(command, isSame ? old.principal() : caller, paused, afterRepair(row, history));
         }
         return isSame
                 ? old
@@ -105,6 +107,11 @@ final class ScheduleCommands {
         return new ScheduleStatus(step.at().sequence(), principal, paused, due, 0, null, history);
     }
 
+    /** Ends a series of skips, so that its alert does not last until the next occurrence. */
+    private ScheduleHistory afterRepair(ScheduleRow row, ScheduleHistory history) {
+        return shardOf(row).follows(FeatureBound.SCHEDULE_RUNS) ? history.withoutConsecutiveSkips() : history;
+    }
+
     private static boolean matches(@Nullable ScheduleRow row, long ifVersion) {
         return ifVersion == Command.ANY_VERSION
                 || (ifVersion == Command.SOME_VERSION && row != null)
@@ -116,6 +123,7 @@ final class ScheduleCommands {
         if (row == null || !matches(row, command.ifVersion())) {
             return new ScheduleRefused(row == null ? ScheduleRefusal.NO_SCHEDULE : ScheduleRefusal.VERSION_DIFFERS);
         }
+        touched.add(row.id().shard());
         table.remove(shardOf(row), row.id());
         return new ScheduleChanged(false, row.status());
     }
@@ -129,7 +137,8 @@ final class ScheduleCommands {
         var acceptance = sent.messages().getFirst();
         if (acceptance.fate() == SendOutcome.SENT) {
             var status = row.status();
-            var history = status.history().withManualRun(acceptance.message(), command.at());
+            var history = afterRepair(row, status.history().withManualRun(acceptance.message(), command.at()));
+            shardOf(row).runs.assign(acceptance.message(), row.id().name());
             table.put(shardOf(row), row.withProgress(status.due(), status.retryAt(), status.blocked(), history));
         }
         return sent;
@@ -162,6 +171,7 @@ final class ScheduleCommands {
             var acceptance = sender.check(step, number, message, null);
             if (acceptance.fate() == SendOutcome.SENT) {
                 sender.commit(step, message, acceptance);
+                shardOf(row).runs.assign(number, row.id().name());
                 return row.withProgress(plan.next(), 0, null, history.withSent(number, plan.occurrence()));
             }
             if (acceptance.fate() == SendOutcome.PAUSED || acceptance.fate() == SendOutcome.GROUP_PAUSED) {
@@ -172,11 +182,17 @@ final class ScheduleCommands {
     }
 
     private boolean overlaps(ScheduleRow row) {
-        long previous = row.status().history().lastMessage();
-        if (row.definition().overlap() == ScheduleDefinition.Overlap.ALLOW || previous == 0) {
+        var shard = shardOf(row);
+        return row.definition().overlap() == ScheduleDefinition.Overlap.SKIP
+                && (shard.runs.hasUnfinished(row.id().name())
+                        || isUnfinished(shard, row.status().history().lastMessage()));
+    }
+
+    /** Covers the latest message of a schedule if it was sent before the shard tracked them. */
+    private static boolean isUnfinished(ShardState shard, long previous) {
+        if (previous == 0) {
             return false;
         }
-        var shard = shardOf(row);
         int found = shard.index.find(previous);
         // A message that is only in storage belongs to a ready backlog.
         return found == MessageSlab.NONE

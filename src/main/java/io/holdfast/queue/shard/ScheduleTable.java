@@ -39,7 +39,9 @@ final class ScheduleTable {
         byId.put(row.id(), row);
         byTime.add(row);
         principals.add(row.status().principal());
+        shard.runs.define(row.id().name(), row);
         shard.schedules++;
+        shard.skippingSchedules += row.status().isSkipping() ? 1 : 0;
         shard.scheduleHeapBytes += row.heapBytes();
     }
 
@@ -48,7 +50,9 @@ final class ScheduleTable {
         if (row != null) {
             byTime.remove(row);
             principals.remove(row.status().principal());
+            shard.runs.define(id.name(), null);
             shard.schedules--;
+            shard.skippingSchedules -= row.status().isSkipping() ? 1 : 0;
             shard.scheduleHeapBytes -= row.heapBytes();
         }
     }

@@ -92,9 +92,8 @@ final class SendCommands {
         if (state.groupPauses.sending(name).active()) {
             return SendOutcome.GROUP_PAUSED;
         }
-        long limit = state.settings.groupMessagesMax();
-        var group = limit == 0 ? null : state.groups.find(name);
-        return group != null && group.members >= limit ? SendOutcome.GROUP_FULL : null;
+        var group = state.settings.groupMessagesMax() == 0 ? null : state.groups.find(name);
+        return group != null && state.groups.isFull(group) ? SendOutcome.GROUP_FULL : null;
     }
 
     /** The earlier message that has this deduplication id; null if the id is free. */

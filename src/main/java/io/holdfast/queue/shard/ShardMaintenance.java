@@ -60,6 +60,9 @@ final class ShardMaintenance {
         for (; left > 0 && state.oldestDeadLetterDue() <= step.millis(); left--) {
             lifecycle.dropDeadLetter(state.dead.first());
         }
+        for (int holds = most; holds > 0 && state.runs.hasDue(); holds--) {
+            lifecycle.endHold(state.runs.firstDue());
+        }
     }
 
     private void passGroupPauses(QueueStepContext step, int most) {

@@ -1,6 +1,7 @@
 package io.holdfast.queue.shard;
 
 import static io.holdfast.core.FeatureBound.ISOLATION;
+import static io.holdfast.core.FeatureBound.SCHEDULE_RUNS;
 
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.QueueLimits;
@@ -62,12 +63,13 @@ final class ShardQueries {
     private static ShardView nothing() {
         var counts = new ShardCounters().counts();
         return new ShardView(
-                false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, false, 0, null, counts, null, null, false, 0);
+                false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, false, 0, null, counts, null, null, false, 0, 0, 0, 0);
     }
 
     private ShardView shard() {
         int oldest = state.inFlight.first();
         var redrive = state.redrive;
+        boolean hasRuns = state.follows(SCHEDULE_RUNS);
         Counts counts = state.shardCounters.counts();
         return new ShardView(
                 true,
@@ -90,15 +92,18 @@ final class ShardQueries {
                 state.lastRedrive,
                 outlook.flow(),
                 state.follows(ISOLATION) && isFull(),
-                state.groupPauses.size());
+                state.groupPauses.size(),
+                hasRuns ? state.groups.full : 0,
+                hasRuns ? state.schedules : 0,
+                hasRuns ? state.skippingSchedules : 0);
     }
 
     /**
-     * Age of the oldest ready message. Only the first message of each group in {@link MessageGroupRotation} counts, and the scan
-     * is bounded.
+     * Age of the oldest ready or held message. Only the first message of each group in {@link MessageGroupRotation}
+     * counts, and the scan is bounded.
      */
     private long oldestReady() {
-        long oldest = Math.min(now, state.paging.oldest());
+        long oldest = Math.min(now, Math.min(state.paging.oldest(), state.runs.heldSince()));
         for (var readyList : state.readyLists) {
             oldest = readyList.oldest(QueueLimits.SWEEP_MAX, oldest);
         }

@@ -50,7 +50,7 @@ final class ShardRecovery {
         shard.bytes += slab.size(row);
         var group = shard.groups.of(row);
         if (group != null) {
-            group.members++;
+            shard.groups.addMembers(group, 1);
         }
         switch (slab.state(row)) {
             case READY, DELAYED -> {

@@ -206,6 +206,7 @@ final class ShardSnapshot {
         var shard = new ShardState(keyValueStore, row.shard(), row.id(), row.birth(), paging);
         shard.version = row.version();
         shard.settings = row.settings();
+        shard.groups.limit(shard.settings.groupMessagesMax());
         shard.level = StoredLevel.decode(row.revised(), row.extended(), row.storedLevel());
         shard.lastRedrive = row.lastRedrive();
         shard.wasPending = row.wasPending();
@@ -220,6 +221,7 @@ final class ShardSnapshot {
         shard.groupsTurn = row.groupsTurn();
         shard.shardCounters.load(row.counts());
         shard.deduplication.load();
+        shard.runs.load();
         new ShardRecovery(shard).read(row.lastNumber());
         for (var doom : row.dooms()) {
             shard.burials.put(doom.group(), new Burial(doom.after(), doom.upTo()));

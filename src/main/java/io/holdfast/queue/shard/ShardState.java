@@ -62,6 +62,7 @@ final class ShardState {
 
     int patternHeapBytes;
     int schedules;
+    int skippingSchedules;
     long scheduleHeapBytes;
 
     final MessageSlab slab = new MessageSlab();
@@ -74,6 +75,7 @@ final class ShardState {
     final BacklogPaging paging;
     final Deduplication deduplication;
     final PendingIds pendingIds = new PendingIds(this);
+    final ScheduleRuns runs = new ScheduleRuns(this);
     final RecentSettlements settled = new RecentSettlements();
     /**
      * Set during recovery. Rows that are not in their list or heap yet must not be moved, because nothing would point
@@ -139,6 +141,7 @@ final class ShardState {
         var old = settings;
         wasPending |= follows(RECLAMATION) && deduplicatesWhilePending();
         settings = next;
+        groups.limit(next.groupMessagesMax());
         if (!Objects.equals(old.rate(), next.rate())) {
             rate.change(follows(ISOLATION) ? old.rate() : null, next.rate(), nowMillis);
         }
@@ -195,12 +198,14 @@ final class ShardState {
                 + groupPauses.heapBytes()
                 + patternHeapBytes
                 + scheduleHeapBytes
+                + runs.heapBytes()
                 + deduplication.heapBytes()
                 + settled.heapBytes();
     }
 
     /** Adds the row to the collections of its state. */
     void link(int row) {
+        runs.count(row, 1);
         var group = groups.of(row);
         switch (slab.state(row)) {
             case READY -> {
@@ -228,6 +233,7 @@ final class ShardState {
 
     /** Removes the row from the collections of its state. */
     void unlink(int row) {
+        runs.count(row, -1);
         var group = groups.of(row);
         switch (slab.state(row)) {
             case READY -> {
@@ -402,7 +408,7 @@ final class ShardState {
         if (redrive != null) {
             next = Math.min(next, redrive.nextMillis);
         }
-        return burials.isEmpty() ? next : 0;
+        return burials.isEmpty() && !runs.hasDue() ? next : 0;
     }
 
     long pauseEnds() {

@@ -6,9 +6,9 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of a shard in the key-value store: headers, payloads, failure notes, extras and deduplication ids. A key is the
- * id of the shard, a letter for the kind and a number, so that a shard is one range of keys, and each kind is sorted by
- * number.
+ * The entries of a shard in the key-value store: headers, payloads, failure notes, extras, the schedules of messages,
+ * and deduplication ids. A key is the id of the shard, a letter for the kind and a number, so that a shard is one range
+ * of keys, and each kind is sorted by number.
  */
 final class ShardStorage {
 
@@ -18,6 +18,7 @@ final class ShardStorage {
     private static final byte DEDUPLICATION = 'd';
     private static final byte EXTRAS = 'x';
     private static final byte PENDING_ID = 'i';
+    private static final byte SCHEDULE = 's';
     private static final int LETTER = 8;
     private static final int NUMBER = 9;
     private static final int KEY_SIZE = 17;
@@ -93,6 +94,20 @@ final class ShardStorage {
 
     void removeExtras(long number) {
         keyValueStore.remove(key(EXTRAS, number));
+    }
+
+    void putSchedule(long number, String schedule) {
+        var name = new byte[BigEndian.sizeOf(schedule)];
+        BigEndian.putText(name, 0, schedule);
+        keyValueStore.put(key(SCHEDULE, number), name);
+    }
+
+    void removeSchedule(long number) {
+        keyValueStore.remove(key(SCHEDULE, number));
+    }
+
+    void scanSchedules(ObjLongConsumer<String> each) {
+        scan(SCHEDULE, (name, number) -> each.accept(BigEndian.getText(name, 0), number));
     }
 
     void putPendingId(long hash, byte[] entry) {

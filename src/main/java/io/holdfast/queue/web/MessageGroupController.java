@@ -48,8 +48,8 @@ class MessageGroupController {
 
     @GetMapping("/groups")
     @Operation(operationId = "listQueueGroups", summary = "List the message groups of a queue", description = """
-            Groups that have messages, ordered by name and paginated. If a group is blocked, `waitReason` has the \
-            cause. A page can be short, even empty, without being the last.""")
+            Groups that have messages or dead letters, ordered by name and paginated. If a group is blocked, \
+            `waitReason` has the cause. A page can be short, even empty, without being the last.""")
     GroupPageView groups(
             @PathVariable String queue,
             @Parameter(description = "Maximum number of rows per page: 1 to 100, by default 100")
@@ -67,7 +67,11 @@ class MessageGroupController {
             @Parameter(description = "Whether to list only the paused groups, including those without messages")
                     @RequestParam(required = false)
                     @Nullable
-                    String paused) {
+                    String paused,
+            @Parameter(description = "Whether to list only the groups that have reached `groupMessagesMax`")
+                    @RequestParam(required = false)
+                    @Nullable
+                    String full) {
         var found = shardRouter.existing(queue);
         var row = Page.rowBefore(cursor);
         int rows = limit == null ? QueueLimits.PAGE_MAX : RequestInput.integer("limit", limit);
@@ -75,19 +79,32 @@ class MessageGroupController {
             throw ProblemException.badRequest(
                     "\"limit\" must be between 1 and " + QueueLimits.PAGE_MAX + ", not " + rows);
         }
-        boolean onlyPaused = RequestInput.flag("paused", paused);
+        var selection = selection(RequestInput.flag("paused", paused), RequestInput.flag("full", full));
         if (sort == null || sort.equals(BY_NAME)) {
-            return page(found, row == null ? "" : row, rows, onlyPaused ? Selection.PAUSED : Selection.ALL);
+            return page(found, row == null ? "" : row, rows, selection);
         }
         if (!sort.equals(BY_SIZE)) {
             throw ProblemException.badRequest("\"sort\" must be name or -ready, not " + RequestInput.quoted(sort));
         }
-        if (onlyPaused || row != null) {
+        if (selection != Selection.ALL || row != null) {
             throw ProblemException.badRequest(
-                    "sort=-ready returns a single page of all groups; omit \"cursor\" and \"paused\"");
+                    "sort=-ready returns a single page of all groups; omit \"cursor\", \"paused\" and \"full\"");
         }
         var ofShards = shardRouter.each(ShardRouter.of(found), shard -> largest(found, shard, rows));
         return new GroupPageView(largest(ofShards.stream().flatMap(List::stream), rows), null);
+    }
+
+    private Selection selection(boolean paused, boolean full) {
+        if (!full) {
+            return paused ? Selection.PAUSED : Selection.ALL;
+        }
+        if (paused) {
+            throw ProblemException.badRequest("\"paused\" and \"full\" are mutually exclusive; send one of them");
+        }
+        if (!shardRouter.supports(FeatureBound.SCHEDULE_RUNS)) {
+            throw new FeatureMissingException("\"full\" is accepted once every node runs this version");
+        }
+        return Selection.FULL;
     }
 
     private List<GroupView> largest(QueueDefinition queue, Shard shard, int limit) {
@@ -95,7 +112,7 @@ class MessageGroupController {
         var after = "";
         do {
             var page = ask(queue, new Groups(shard, after, limit, Selection.LARGEST));
-            var candidates = page.groups().stream().map(group -> view(shard.number(), group));
+            var candidates = page.groups().stream().map(group -> view(queue, shard.number(), group));
             largest = largest(Stream.concat(largest.stream(), candidates), limit);
             after = page.next();
         } while (!after.isEmpty());
@@ -121,10 +138,10 @@ class MessageGroupController {
         var all = new ArrayList<GroupView>();
         for (int shard = 0; shard < pages.size(); shard++) {
             for (var group : pages.get(shard).groups()) {
-                all.add(view(shard, group));
+                all.add(view(queue, shard, group));
             }
         }
-        // A shard also stops after scanning many groups that have only dead letters.
+        // A shard also stops after scanning many groups that are not selected.
         var scannedTo =
                 pages.stream().filter(GroupViews::more).map(GroupViews::next).min(Comparator.naturalOrder());
         scannedTo.ifPresent(last -> all.removeIf(group -> group.group().compareTo(last) > 0));
@@ -143,7 +160,8 @@ class MessageGroupController {
         return group.ask(query);
     }
 
-    private static GroupView view(int shard, QueueQueryResult.GroupView group) {
+    private static GroupView view(QueueDefinition queue, int shard, QueueQueryResult.GroupView group) {
+        long limit = queue.settings().groupMessagesMax();
         return new GroupView(
                 group.group(),
                 group.ready(),
@@ -156,6 +174,7 @@ class MessageGroupController {
                 group.dead(),
                 group.oldestMillis(),
                 group.sendingPaused(),
-                group.receivingPaused());
+                group.receivingPaused(),
+                limit > 0 && group.ready() + group.inFlight() + group.delayed() + group.dead() >= limit);
     }
 }

@@ -24,6 +24,7 @@ import io.holdfast.web.routing.DataGroupMutation;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
@@ -78,6 +79,10 @@ class QueueAdminController {
             var ids = RequestInput.elements("upTo", upTo).stream()
                     .map(MessageId::parse)
                     .toList();
+            // Without a position, the purge would start again and delete the messages that have arrived since.
+            if (ids.isEmpty()) {
+                throw ProblemException.badRequest("\"upTo\" must not be empty; omit it to start a new purge");
+            }
             if (ids.stream().map(MessageId::shard).distinct().count() < ids.size()) {
                 throw ProblemException.badRequest(
                         "\"upTo\" names a shard twice; pass the value from the previous purge response unchanged");
@@ -101,7 +106,7 @@ class QueueAdminController {
             @Nullable
             Boolean receive,
 
-            @Schema(description = "Duration of the pause; by default, until the queue is resumed")
+            @Schema(description = "Duration of the pause; by default, or if 0s, until the queue is resumed")
             @JsonProperty("for")
             @Nullable
             String time,
@@ -116,6 +121,10 @@ class QueueAdminController {
                 return Directions.BOTH;
             }
             return send == null ? Directions.RECEIVING : Directions.SENDING;
+        }
+
+        boolean hasZeroDuration() {
+            return time != null && Durations.millis("for", time) == 0;
         }
 
         Pause parse(Shard shard, Directions directions) {
@@ -209,9 +218,20 @@ class QueueAdminController {
         if (dataGroupReplies.stream().allMatch(dataGroupReply -> dataGroupReply.replayed())) {
             mutation.replayed();
         }
-        var warnings = first.sending() ? SubscriptionWarnings.ofSendPause(queue.settings(), group != null) : null;
-        return ResponseEntity.ok(
-                new PauseView(queue.queue().value(), group, first.sending(), first.receiving(), warnings));
+        var warnings = new ArrayList<String>();
+        var ofTopic = first.sending() ? SubscriptionWarnings.ofSendPause(queue.settings(), group != null) : null;
+        if (ofTopic != null) {
+            warnings.addAll(ofTopic);
+        }
+        if (asked.hasZeroDuration() && (first.sending() || first.receiving())) {
+            warnings.add("a \"for\" of 0 means unlimited, so the pause lasts until it is resumed");
+        }
+        return ResponseEntity.ok(new PauseView(
+                queue.queue().value(),
+                group,
+                first.sending(),
+                first.receiving(),
+                warnings.isEmpty() ? null : warnings));
     }
 
     /** During an upgrade, the older command that sets both directions is used if it has the same effect. */

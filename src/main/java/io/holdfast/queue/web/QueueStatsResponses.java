@@ -22,6 +22,8 @@ final class QueueStatsResponses {
     static final String OLDEST_BLOCKED = "The longest wait in a blocked, throttled or paused message group";
     static final String USED_PERCENT = "Usage of `messagesMax` or `bytesMax` in the fullest shard; 100 if `full`";
     static final String FULL = "Whether a shard rejects messages for lack of room";
+    static final String FULL_GROUPS = "Message groups that reject messages because of `groupMessagesMax`";
+    static final String SKIPPING = "Active schedules that have skipped their last two occurrences";
 
     private QueueStatsResponses() {}
 
@@ -150,6 +152,9 @@ final class QueueStatsResponses {
             @Schema(description = USED_PERCENT) long usedPercent,
             @Schema(description = FULL) boolean full,
             long pausedGroups,
+            @Schema(description = FULL_GROUPS) long fullGroups,
+            long schedules,
+            @Schema(description = SKIPPING) long skippingSchedules,
 
             @Schema(description = "Message groups that have messages")
             long groups,
@@ -210,6 +215,9 @@ final class QueueStatsResponses {
                     most(seen, shard -> shard.figures().usedPercent()),
                     seen.stream().anyMatch(shard -> shard.figures().isFull()),
                     sum(all, ShardView::pausedGroups),
+                    sum(all, ShardView::fullGroups),
+                    sum(all, ShardView::schedules),
+                    sum(all, ShardView::skippingSchedules),
                     sum(all, ShardView::groups),
                     sum(all, ShardView::blockedGroups),
                     flows.stream().mapToLong(Flow::throttledGroups).sum(),
@@ -265,7 +273,10 @@ final class QueueStatsResponses {
             long oldestMillis,
 
             boolean sendingPaused,
-            boolean receivingPaused) {}
+            boolean receivingPaused,
+
+            @Schema(description = "Whether the group rejects messages because of `groupMessagesMax`")
+            boolean full) {}
 
     /** A page of message groups. */
     @Schema(name = "QueueGroupPage")
@@ -314,7 +325,10 @@ final class QueueStatsResponses {
             boolean sendingPaused,
             boolean receivingPaused,
 
-            @Schema(description = "Effects on the topic of a subscription; absent if there are none") @Nullable
+            @Schema(
+                    description =
+                            "Unexpected effects, such as those on the topic of a subscription; absent if there are none")
+            @Nullable
             List<String> warnings) {}
 
     /** A redrive and its progress. */

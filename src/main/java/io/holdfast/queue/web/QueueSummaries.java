@@ -42,6 +42,15 @@ final class QueueSummaries {
 
             @Schema(description = QueueStatsResponses.FULL) boolean full,
             long pausedGroups,
+
+            @Schema(description = QueueStatsResponses.FULL_GROUPS)
+            long fullGroups,
+
+            long schedules,
+
+            @Schema(description = QueueStatsResponses.SKIPPING)
+            long skippingSchedules,
+
             long throttledGroups,
             boolean sendingPaused,
             boolean receivingPaused,
@@ -98,6 +107,9 @@ final class QueueSummaries {
                 QueueStatsResponses.most(shards, ShardFigures::usedPercent),
                 shards.stream().anyMatch(ShardFigures::isFull),
                 QueueStatsResponses.sum(views, ShardView::pausedGroups),
+                QueueStatsResponses.sum(views, ShardView::fullGroups),
+                QueueStatsResponses.sum(views, ShardView::schedules),
+                QueueStatsResponses.sum(views, ShardView::skippingSchedules),
                 QueueStatsResponses.sum(
                         views, view -> view.flow() == null ? 0 : view.flow().throttledGroups()),
                 views.stream().anyMatch(ShardView::sendingPaused),

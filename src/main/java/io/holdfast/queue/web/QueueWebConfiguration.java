@@ -121,6 +121,7 @@ class QueueWebConfiguration {
                 OperationDocs.of("defineSchedule", ScheduleView.class).common(),
                 OperationDocs.of("getSchedule", ScheduleView.class),
                 OperationDocs.of("listSchedules", ScheduleController.SchedulePageView.class),
+                OperationDocs.of("listAllSchedules", ScheduleController.SchedulePageView.class),
                 OperationDocs.of("pauseSchedule", ScheduleView.class),
                 OperationDocs.of("resumeSchedule", ScheduleView.class),
                 OperationDocs.of("runSchedule", ScheduleController.ScheduleRunView.class),

@@ -155,6 +155,11 @@ class RedriveController {
             throw ProblemException.badRequest(
                     "\"perSecond\" must be between 1 and " + QueueLimits.REDRIVE_PER_SECOND_MAX + ", not " + all);
         }
+        // Every reason has the empty prefix, so an unset variable would redrive all dead letters.
+        if ("".equals(asked.reason()) || "".equals(asked.group())) {
+            throw ProblemException.badRequest(
+                    "\"reason\" and \"group\" must not be empty; omit both to redrive all dead letters");
+        }
         var group = SendOptions.group(asked.group());
         return RequestInput.valid(() -> shardRouter.supports(FeatureBound.REVISED_RULES)
                 ? new Redrive(shard, task, group, asked.reason(), all, shards)

@@ -8,6 +8,7 @@ import io.holdfast.queue.ScheduleDefinition;
 import io.holdfast.queue.ScheduleId;
 import io.holdfast.queue.ScheduleRow;
 import io.holdfast.queue.catalog.QueueDefinition;
+import io.holdfast.queue.service.CronSyntax;
 import io.holdfast.queue.service.ScheduleOperations;
 import io.holdfast.queue.service.ScheduleProblems;
 import io.holdfast.queue.service.ShardRouter;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
@@ -148,6 +150,19 @@ final class ScheduleDefinitions implements ScheduleSection {
                 Boolean paused = Objects.requireNonNullElse(requested.paused(), wasPaused);
                 return format(definition, (paused || wasPaused) ? paused : null);
             };
+        }
+
+        @Override
+        public List<String> warnings(String name, ScheduleRequest requested) {
+            var current = rows.get(name);
+            boolean staysPaused = current != null && current.status().paused() && requested.paused() == null;
+            return Stream.of(
+                            staysPaused ? "it stays paused; resume it, or specify \"paused\": false" : null,
+                            CronSyntax.warning(
+                                    converter.parse(requested).timing().cron()))
+                    .filter(Objects::nonNull)
+                    .map(warning -> "schedule " + name + " of " + queue.queue() + ": " + warning)
+                    .toList();
         }
 
         private void add(ScheduleId id) {

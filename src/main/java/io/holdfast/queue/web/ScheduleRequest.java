@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The settings of a schedule. */
 @Schema(name = "ScheduleRequest")
-@JsonInclude(JsonInclude.Include.NON_NULL)
+@JsonInclude(JsonInclude.Include.ALWAYS)
 record ScheduleRequest(
         @Schema(description = "Five fields, six with seconds first, or a macro such as @daily", example = "30 2 * * *")
         @Nullable

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.holdfast.core.Bounds;
 import io.holdfast.queue.ScheduleRow;
 import io.holdfast.queue.ScheduleStatus;
+import io.holdfast.queue.service.CronSyntax;
 import io.holdfast.queue.service.MessageId;
 import io.holdfast.queue.service.ScheduleCalendar;
 import io.holdfast.web.RequestInput;
@@ -45,7 +46,10 @@ record ScheduleView(
         SkipCounts skipped,
         long consecutiveSkips,
         @Nullable LastMessage lastMessage,
-        @Nullable LastSkip lastSkip) {
+        @Nullable LastSkip lastSkip,
+
+        @Schema(description = "Settings that are valid, but probably not intended; absent if there are none") @Nullable
+        List<String> warnings) {
 
     private static final int NEXT_SHOWN = 3;
 
@@ -69,6 +73,7 @@ record ScheduleView(
         var status = row.status();
         var history = status.history();
         var skips = history.skips();
+        var warning = CronSyntax.warning(settings.cron());
         var message = new MessageId(0, history.lastMessage());
         return new ScheduleView(
                 queue,
@@ -88,7 +93,8 @@ record ScheduleView(
                 new SkipCounts(skips.overlap(), skips.missed(), skips.queueFull(), skips.queuePaused()),
                 history.consecutiveSkips(),
                 message.number() == 0 ? null : new LastMessage(message.toString(), time(row, history.lastMessageAt())),
-                skips.last() == null ? null : new LastSkip(RequestInput.word(skips.last()), time(row, skips.lastAt())));
+                skips.last() == null ? null : new LastSkip(RequestInput.word(skips.last()), time(row, skips.lastAt())),
+                warning == null ? null : List.of(warning));
     }
 
     private static List<String> next(ScheduleRow row) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 final class WaitFields {
 
     static final String REASON = "Why delivery is held back: paused, in-flight-limit, rate, group-order, group-delay,"
-            + " group-concurrency, group-rate or group-paused; absent if only a consumer is missing";
+            + " group-concurrency, group-rate, group-paused or schedule-overlap; absent if only a consumer is missing";
     static final String MILLIS = "Time until the `waitReason` ends, if that is known";
 
     private WaitFields() {}

@@ -89,18 +89,20 @@ final class DefinitionsCatalog {
             throw ProblemException.badRequest(
                     "there are no definitions; specify \"queues\", \"schedules\", \"caches\" or \"semaphores\"");
         }
-        var changes = new ArrayList<>(changes(queues, file.queues(), caller));
-        changes.addAll(changes(caches, file.caches(), caller));
-        changes.addAll(changes(semaphores, file.semaphores(), caller));
+        var warnings = new ArrayList<String>();
+        var changes = new ArrayList<>(changes(queues, file.queues(), caller, warnings));
+        changes.addAll(changes(caches, file.caches(), caller, warnings));
+        changes.addAll(changes(semaphores, file.semaphores(), caller, warnings));
         int count = sections.stream().mapToInt(Map::size).sum();
         if (file.schedules() != null) {
-            changes.addAll(scheduleChanges(file.schedules(), changes, caller));
+            changes.addAll(scheduleChanges(file.schedules(), changes, caller, warnings));
             count += file.schedules().values().stream().mapToInt(Map::size).sum();
         }
-        return new DefinitionsPlan(changes, count - changes.size());
+        return new DefinitionsPlan(changes, count - changes.size(), warnings.isEmpty() ? null : warnings);
     }
 
-    private List<Change> scheduleChanges(Map<String, Map<String, Object>> byQueue, List<Change> others, Caller caller) {
+    private List<Change> scheduleChanges(
+            Map<String, Map<String, Object>> byQueue, List<Change> others, Caller caller, List<String> warnings) {
         var kinds = schedules.planned(others.stream()
                 .filter(change -> change.kind().equals(queues.kind()))
                 .collect(Collectors.toMap(Change::name, Change::settings)));
@@ -115,7 +117,7 @@ final class DefinitionsCatalog {
             }
             var kind = kinds.apply(queue);
             try {
-                changes(kind, section, Caller.ANYBODY).forEach(change -> changes.add(change.inQueue(queue)));
+                changes(kind, section, Caller.ANYBODY, warnings).forEach(change -> changes.add(change.inQueue(queue)));
             } catch (ProblemException e) {
                 throw invalid(queues, queue, e.problem().detail());
             }
@@ -123,7 +125,8 @@ final class DefinitionsCatalog {
         return changes;
     }
 
-    private <S> List<Change> changes(DefinitionKind<S> kind, @Nullable Map<String, Object> section, Caller caller) {
+    private <S> List<Change> changes(
+            DefinitionKind<S> kind, @Nullable Map<String, Object> section, Caller caller, List<String> warnings) {
         if (section == null || section.isEmpty()) {
             return List.of();
         }
@@ -143,6 +146,7 @@ final class DefinitionsCatalog {
         var changes = new ArrayList<Change>();
         wanted.forEach((name, requested) -> {
             var change = change(kind, name, resolve(kind, dryRun, name, requested, caller), stored.get(name));
+            warnings.addAll(kind.warnings(name, input.convert(mapper.valueToTree(requested), kind.settingsType())));
             if (change.action() == Action.CREATE || !change.differences().isEmpty()) {
                 changes.add(change);
             }

@@ -12,7 +12,12 @@ record DefinitionsPlan(
         List<Change> changes,
 
         @Schema(description = "The number of definitions that already match")
-        int unchanged) {
+        int unchanged,
+
+        @Schema(description = "Outcomes that are probably not intended, such as a schedule that stays paused")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable
+        List<String> warnings) {
 
     enum Action {
         CREATE,

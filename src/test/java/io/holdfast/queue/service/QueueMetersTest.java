@@ -12,6 +12,7 @@ import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueName;
 import io.holdfast.queue.QueueResult.Delivered;
 import io.holdfast.queue.QueueSettings;
+import io.holdfast.queue.SettingsVariant;
 import io.holdfast.queue.Settlement;
 import io.holdfast.queue.Settlement.Verdict;
 import io.holdfast.queue.Shard;
@@ -66,6 +67,22 @@ class QueueMetersTest {
         assertThat(secondsAfterTenMinutes()).isBetween(600.0, 900.0);
         settle(first, Verdict.ACK, Settlement.BY_QUEUE);
         assertThat(secondsAfterTenMinutes()).isZero();
+    }
+
+    @Test
+    void groupAtItsLimitCountsAsFull() {
+        var settings = SettingsVariant.settings().groupMessagesMax(1).build();
+        coordination.submit(new Request(
+                null,
+                0,
+                null,
+                new QueueCatalogCommand.Define(JOBS.queue(), settings, QueueCatalogCommand.ANY_VERSION)));
+        new ShardReconciler(coordination, router).reconcile(List.of(groups.group(0)));
+        send("a", 0);
+
+        meters.measure();
+
+        assertThat(registry.get("holdfast.queue.full.groups").gauge().value()).isEqualTo(1);
     }
 
     @Test

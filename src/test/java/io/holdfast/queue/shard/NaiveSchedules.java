@@ -3,6 +3,7 @@ package io.holdfast.queue.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.Command;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.QueueResult;
 import io.holdfast.queue.QueueResult.ScheduleChanged;
@@ -42,6 +43,8 @@ final class NaiveSchedules {
         SkipReason blocked;
         long message;
         long messageAt;
+        /** The number of outcomes before the latest manual run or restart. */
+        int repairedAt;
 
         /** Null stands for a sent message. */
         final List<SkipReason> outcomes = new ArrayList<>();
@@ -67,7 +70,7 @@ final class NaiveSchedules {
                             Collections.frequency(outcomes, SkipReason.QUEUE_PAUSED),
                             skip < 0 ? null : outcomes.get(skip),
                             skip < 0 ? 0 : instants.get(skip)),
-                    outcomes.size() - 1 - outcomes.lastIndexOf(null),
+                    outcomes.size() - Math.max(repairedAt, outcomes.lastIndexOf(null) + 1),
                     instants.isEmpty() ? 0 : instants.getLast(),
                     message,
                     messageAt);
@@ -99,9 +102,11 @@ final class NaiveSchedules {
                 if (!entries.containsKey(id)) {
                     yield new ScheduleRefused(ScheduleRefusal.NO_SCHEDULE);
                 }
-                yield matches(id, ifVersion)
-                        ? new ScheduleChanged(false, entries.remove(id).status())
-                        : new ScheduleRefused(ScheduleRefusal.VERSION_DIFFERS);
+                if (!matches(id, ifVersion)) {
+                    yield new ScheduleRefused(ScheduleRefusal.VERSION_DIFFERS);
+                }
+                shards.get(id.shard()).exclusive.remove(id.name());
+                yield new ScheduleChanged(false, entries.remove(id).status());
             }
             case RunSchedule run -> run(sequence * 1024, run);
             case FireSchedules(var firings) -> {
@@ -142,6 +147,7 @@ final class NaiveSchedules {
             if (entry.blocked != null) {
                 entry.add(entry.blocked, entry.due);
             }
+            repair(id);
             entry.paused ^= toggles;
             entry.blocked = null;
             entry.retryAt = 0;
@@ -155,15 +161,36 @@ final class NaiveSchedules {
             entry.retryAt = 0;
             entry.version = sequence;
         }
+        var exclusive = shards.get(id.shard()).exclusive;
+        exclusive.remove(id.name());
+        if (entry.definition.overlap() == ScheduleDefinition.Overlap.SKIP) {
+            exclusive.add(id.name());
+        }
         return new ScheduleChanged(isNew, entry.status());
+    }
+
+    private void repair(ScheduleId id) {
+        if (shards.get(id.shard()).level >= FeatureBound.SCHEDULE_RUNS) {
+            entries.get(id).repairedAt = entries.get(id).outcomes.size();
+        }
+    }
+
+    private void assign(long number, ScheduleId id) {
+        var shard = shards.get(id.shard());
+        if (shard.level >= FeatureBound.SCHEDULE_RUNS) {
+            shard.messages.get(number).schedule = id.name();
+        }
     }
 
     private boolean overlaps(ScheduleId id) {
         var entry = entries.get(id);
         var previous = shards.get(id.shard()).messages.get(entry.message);
         return entry.definition.overlap() == ScheduleDefinition.Overlap.SKIP
-                && previous != null
-                && previous.state != MessageState.DEAD;
+                && ((previous != null && previous.state != MessageState.DEAD)
+                        || shards.get(id.shard())
+                                .unfinished(id.name())
+                                .findAny()
+                                .isPresent());
     }
 
     private QueueResult run(long number, RunSchedule command) {
@@ -175,6 +202,8 @@ final class NaiveSchedules {
         if (acceptance.fate() == SendOutcome.SENT) {
             entry.message = number;
             entry.messageAt = command.at();
+            assign(number, command.id());
+            repair(command.id());
         }
         return new QueueResult.Sent(List.of(acceptance));
     }
@@ -206,6 +235,7 @@ final class NaiveSchedules {
         if (fate == SendOutcome.SENT) {
             entry.message = shard.accept(number, firing.message()).message();
             entry.messageAt = plan.occurrence();
+            assign(number, firing.id());
             entry.add(null, plan.occurrence());
         } else {
             entry.blocked = fate.name().endsWith("PAUSED") ? SkipReason.QUEUE_PAUSED : SkipReason.QUEUE_FULL;

@@ -38,6 +38,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -77,6 +79,9 @@ final class NaiveShard {
         @Nullable
         String pendingId;
 
+        @Nullable
+        String schedule;
+
         Message(long number, NewMessage newMessage, long sent) {
             this.number = number;
             this.group = newMessage.group();
@@ -91,6 +96,10 @@ final class NaiveShard {
                 case DELAYED -> Math.min(deadline, expires);
                 case IN_FLIGHT, DEAD -> deadline;
             };
+        }
+
+        boolean isHeld() {
+            return state == MessageState.DELAYED && deadline == NEVER;
         }
 
         boolean hasNote() {
@@ -117,6 +126,9 @@ final class NaiveShard {
     final TreeMap<Long, Message> messages = new TreeMap<>();
     final List<String> ring = new ArrayList<>();
     final TreeSet<String> doomed = new TreeSet<>();
+    /** The schedules with {@code overlap: skip}. */
+    final Set<String> exclusive = new TreeSet<>();
+
     final List<Id> ids = new ArrayList<>();
     final List<Settlement> settled = new ArrayList<>();
     final ShardCounters shardCounters = new ShardCounters();
@@ -208,6 +220,45 @@ final class NaiveShard {
                         .count();
     }
 
+    // Schedules.
+
+    Stream<Message> unfinished(String schedule) {
+        return all(message -> schedule.equals(message.schedule) && message.state != MessageState.DEAD);
+    }
+
+    /** The messages in flight that exclude the delivery of this one. */
+    long overlapping(Message message) {
+        return message.schedule == null || !exclusive.contains(message.schedule)
+                ? 0
+                : unfinished(message.schedule)
+                        .filter(other -> other != message && other.state == MessageState.IN_FLIGHT)
+                        .count();
+    }
+
+    Stream<Message> firstHeld() {
+        return all(Message::isHeld).limit(1);
+    }
+
+    private Optional<Message> firstEndingHold() {
+        return all(Message::isHeld)
+                .filter(message -> !exclusive.contains(message.schedule)
+                        || (overlapping(message) == 0
+                                && unfinished(message.schedule).allMatch(other -> other.number >= message.number)))
+                .findFirst();
+    }
+
+    /** Expires or holds a message that must not be delivered; returns whether it did. */
+    private boolean setAside(Message message) {
+        if (message.expires <= at.millis()) {
+            expire(message);
+        } else if (overlapping(message) > 0) {
+            delayed(message, NEVER);
+        } else {
+            return false;
+        }
+        return true;
+    }
+
     // Groups.
 
     @Nullable
@@ -241,7 +292,7 @@ final class NaiveShard {
         return first(group) == null
                 && all(message -> group.equals(message.group) && message.state == MessageState.DELAYED)
                         .limit(1)
-                        .anyMatch(message -> message.attempts == 0);
+                        .anyMatch(message -> message.attempts == 0 && !message.isHeld());
     }
 
     QueueResult pauseGroup(QueueCommand.Pause command) {
@@ -607,10 +658,9 @@ final class NaiveShard {
                                 && message.priority == priority)
                         .findFirst()
                         .orElse(null);
-                if (found == null || found.expires > at.millis()) {
+                if (found == null || !setAside(found)) {
                     return found;
                 }
-                expire(found);
             }
             return null;
         }
@@ -619,10 +669,9 @@ final class NaiveShard {
         String nextGroup() {
             while (!ring.isEmpty()) {
                 var found = first(ring.getFirst());
-                if (found.expires > at.millis()) {
+                if (!setAside(found)) {
                     return found.group;
                 }
-                expire(found);
             }
             return null;
         }
@@ -631,10 +680,9 @@ final class NaiveShard {
         Message ofGroup(String group) {
             while (wants() && !isThrottled(group)) {
                 var found = first(group);
-                if (found == null || found.expires > at.millis()) {
+                if (found == null || !setAside(found)) {
                     return found;
                 }
-                expire(found);
             }
             return null;
         }
@@ -743,7 +791,7 @@ final class NaiveShard {
     }
 
     QueueResult reschedule(Message message, QueueCommand.Reschedule command) {
-        boolean isDelayed = message.state == MessageState.DELAYED;
+        boolean isDelayed = message.state == MessageState.DELAYED && !message.isHeld();
         boolean moves = command.delayMillis() > 0 || (command.delayMillis() == 0 && isDelayed);
         long before = isDelayed ? message.deadline : message.since;
         long available = moves ? at.millis() + command.delayMillis() : before;
@@ -897,6 +945,9 @@ final class NaiveShard {
     }
 
     long nextDue() {
+        if (firstEndingHold().isPresent()) {
+            return 0;
+        }
         long next = Math.min(pauseEnds(), task == null ? NEVER : task.next);
         next = Math.min(next, Math.min(idDue(), isThrottled() ? rate.opens() : NEVER));
         next = pausedGroups().mapToLong(this::groupPauseEnds).reduce(next, Math::min);
@@ -965,6 +1016,9 @@ final class NaiveShard {
             shardCounters.deadExpired++;
             dropped++;
         }
+        for (var held = firstEndingHold(); held.isPresent(); held = firstEndingHold()) {
+            ready(held.get(), held.get().since);
+        }
     }
 
     private void comeDue(Message message) {
@@ -1031,14 +1085,16 @@ final class NaiveShard {
                 message.attempts,
                 message.failures,
                 at.millis() - message.sent,
-                timed ? message.deadline - at.millis() : 0,
+                timed && !message.isHeld() ? message.deadline - at.millis() : 0,
                 message.expires == NEVER ? 0 : Math.max(0, message.expires - at.millis()),
                 message.consumer,
                 message.reason,
                 message.failure,
                 message.payload.bytes().length,
                 message.payload,
-                message.state == MessageState.READY ? waiting(message) : null);
+                message.isHeld()
+                        ? new Waiting(WaitReason.SCHEDULE_OVERLAP, 0)
+                        : message.state == MessageState.READY ? waiting(message) : null);
     }
 
     private long room() {

@@ -1,5 +1,6 @@
 package io.holdfast.queue.shard;
 
+import io.holdfast.core.Command;
 import io.holdfast.core.CommandOutcome;
 import io.holdfast.core.Event;
 import io.holdfast.core.FeatureBound;
@@ -27,6 +28,9 @@ import io.holdfast.queue.QueueResult.Settled;
 import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.QueueSettings.Expiry;
 import io.holdfast.queue.QueueSettings.OnFailure;
+import io.holdfast.queue.ScheduleCommand;
+import io.holdfast.queue.ScheduleDefinition;
+import io.holdfast.queue.ScheduleId;
 import io.holdfast.queue.Settlement;
 import io.holdfast.queue.Settlement.Verdict;
 import io.holdfast.queue.Shard;
@@ -41,6 +45,7 @@ final class QueueFixture {
 
     static final Shard JOBS = new Shard(new QueueName("jobs"), 0);
 
+    static final ScheduleId NIGHTLY = new ScheduleId(JOBS, "nightly");
     static final long VISIBILITY = 30_000;
     static final long BACKOFF = 1_000;
     static final int BYTES_MAX = 1 << 20;
@@ -204,6 +209,21 @@ final class QueueFixture {
 
     long send(@Nullable String group) {
         return send(newMessage(group));
+    }
+
+    void defineSchedule(ScheduleDefinition.Overlap overlap) {
+        var definition =
+                new ScheduleDefinition(new ScheduleDefinition.Timing(null, 1_000, "UTC"), overlap, 1, newMessage(null));
+        ask(new ScheduleCommand.DefineSchedule(
+                NIGHTLY, definition, ScheduleCommand.Activity.ACTIVE, 1, Command.ANY_VERSION, null));
+    }
+
+    /** Runs the schedule manually, and returns the number of its message. */
+    long runSchedule(NewMessage message) {
+        return ((Sent) ask(new ScheduleCommand.RunSchedule(NIGHTLY, 1, message)))
+                .messages()
+                .getFirst()
+                .message();
     }
 
     QueueResult receiveResult(int max) {

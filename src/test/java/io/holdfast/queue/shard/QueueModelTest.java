@@ -8,7 +8,9 @@ import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.SeededRandom;
 import io.holdfast.testing.Seeds;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -65,6 +67,26 @@ class QueueModelTest {
         });
     }
 
+    /** Most messages come from schedules. In every fourth sequence, the shards are upgraded halfway. */
+    @Test
+    void scheduleThatSkipsOverlapsNeverRunsTwiceAtOnce() {
+        var holds = new AtomicLong();
+        Seeds.count(40).thorough(400).soak(200_000).forEach(seed -> {
+            var random = new SeededRandom(seed);
+            var paging = seed % 2 == 0 ? BacklogPaging.Size.USUAL : new BacklogPaging.Size(0, 1);
+            var drawn = new ArrayList<>(GroupMoves.draw(random, MOVES));
+            drawn.subList(seed % 4 == 3 ? MOVES / 2 : 0, drawn.size())
+                    .replaceAll(move -> atLevel(move, FeatureBound.SCHEDULE_RUNS));
+            drawn.replaceAll(move ->
+                    (move instanceof QueueMove.SendMove || move instanceof QueueMove.PublishMove) && random.percent(85)
+                            ? new QueueMove.ScheduleMove(random.below(Integer.MAX_VALUE))
+                            : move);
+            CommandShrinker.run(
+                    ScheduleMoves.mix(random, drawn), moves -> holds.addAndGet(QueueRun.play(moves, paging)));
+        });
+        assertThat(holds).as("held messages").hasPositiveValue();
+    }
+
     @Test
     void prefetchedDeliveriesMatchTheReferenceModel() {
         Seeds.count(40).thorough(200).soak(200_000).forEach(seed -> {
@@ -72,15 +94,17 @@ class QueueModelTest {
             var drawn = seed % 2 == 0 ? QueueMove.draw(random, MOVES) : GroupMoves.draw(random, MOVES);
             var paging = seed % 4 < 2 ? BacklogPaging.Size.USUAL : new BacklogPaging.Size(1, 2);
             CommandShrinker.run(
-                    drawn.stream().map(QueueModelTest::withPrefetch).toList(), moves -> QueueRun.play(moves, paging));
+                    drawn.stream()
+                            .map(move -> atLevel(move, FeatureBound.PREFETCH))
+                            .toList(),
+                    moves -> QueueRun.play(moves, paging));
         });
     }
 
     /** {@link QueueRun} prefetches from the shards whose feature level allows it. */
-    private static QueueMove withPrefetch(QueueMove move) {
+    private static QueueMove atLevel(QueueMove move, int level) {
         return move instanceof QueueMove.ConfigureMove make
-                ? new QueueMove.ConfigureMove(
-                        make.shard(), make.births(), make.newer(), make.settings(), FeatureBound.PREFETCH)
+                ? new QueueMove.ConfigureMove(make.shard(), make.births(), make.newer(), make.settings(), level)
                 : move;
     }
 

@@ -28,6 +28,7 @@ import io.holdfast.queue.QueueResult.Sent;
 import io.holdfast.queue.QueueResult.SettledAndReceived;
 import io.holdfast.queue.ScheduleCommand;
 import io.holdfast.queue.ScheduleQuery;
+import io.holdfast.queue.ScheduleRow;
 import io.holdfast.queue.Settlement;
 import io.holdfast.queue.Shard;
 import io.holdfast.testing.InMemoryGroups;
@@ -59,16 +60,19 @@ final class QueueRun {
     private long now;
     private long births = 1;
     private long versions;
+    private long holds;
 
     private QueueRun(BacklogPaging.Size paging) {
         this.paging = paging;
         this.machine = new QueueMachine(storage, paging);
     }
 
-    static void play(List<QueueMove> moves, BacklogPaging.Size paging) {
+    /** Returns how often a message was seen to wait for another run of its schedule. */
+    static long play(List<QueueMove> moves, BacklogPaging.Size paging) {
         var run = new QueueRun(paging);
         moves.forEach(run::play);
         run.reload();
+        return run.holds;
     }
 
     private void play(QueueMove move) {
@@ -225,6 +229,7 @@ final class QueueRun {
     private void compare(QueueCommand command) {
         var at = new Stamp(++sequence, now);
         var foreseen = machine.answerWithoutLog(command, now);
+        long heldBefore = held();
         var events = new ArrayList<Event>();
         var expected = apply(at, command, events);
         var actual = machine.apply(at, command);
@@ -233,12 +238,18 @@ final class QueueRun {
         if (foreseen != null) {
             same(foreseen, actual.result(), "foreseen");
             same(List.of(), actual.events(), "what a foreseen command leads to");
-        } else if (command instanceof QueueCommand.Receive) {
+        } else if (command instanceof QueueCommand.Receive && held() == heldBefore) {
             same(false, actual.result().equals(new Delivered(List.of())), "an empty receive that was not foreseen");
         }
         remember(command, actual.result());
         invariants.applied(command, actual.result());
         invariants.happened(actual.events());
+    }
+
+    private long held() {
+        return naive.values().stream()
+                .flatMap(shard -> shard.all(NaiveShard.Message::isHeld))
+                .count();
     }
 
     private void publish(PublishCommand command) {
@@ -265,6 +276,10 @@ final class QueueRun {
         same(events, actual.events(), command);
         var listed = machine.query(new ScheduleQuery.ListSchedules(null, 100), now);
         same(new ScheduleQuery.SchedulePage(schedules.rows(), null), listed, command);
+        naive.forEach((name, shard) -> shard.all(
+                        message -> message.schedule != null && message.number / 1024 == sequence)
+                .forEach(message ->
+                        numbers.computeIfAbsent(name, _ -> new ArrayList<>()).add(message.number)));
     }
 
     private void remember(QueueCommand command, QueueResult result) {
@@ -283,7 +298,10 @@ final class QueueRun {
     private void handedOut(QueueCommand command, QueueResult result, List<MessageLease> handed) {
         leases.computeIfAbsent(command.shard(), _ -> new ArrayList<>()).addAll(handed);
         var payloads = (Payloads) machine.attachment(command, result);
-        var messages = naive.get(command.shard()).messages;
+        var shard = naive.get(command.shard());
+        var messages = shard.messages;
+        holds += held();
+        handed.forEach(lease -> same(0L, shard.overlapping(messages.get(lease.message())), "INV-9: " + lease));
         same(
                 handed.stream()
                         .map(lease -> messages.get(lease.message()).payload)
@@ -464,6 +482,8 @@ final class QueueRun {
             merge(keys, 'h', shard.messages.size());
             merge(keys, 'p', shard.messages.size());
             merge(keys, 'd', shard.ids.size());
+            merge(keys, 's', (int)
+                    shard.all(message -> message.schedule != null).count());
             merge(keys, 'i', shard.pendingIds.size());
             merge(keys, 'x', (int) shard.all(message -> message.ownTtl > 0 || message.pendingId != null)
                     .count());
@@ -501,7 +521,7 @@ final class QueueRun {
                 .filter(group -> !shard.isDelayedBySender(group))
                 .flatMap(group -> shard.heads(group).stream());
         same(
-                shard.longestWait(Stream.concat(ungrouped, grouped)),
+                shard.longestWait(Stream.concat(shard.firstHeld(), Stream.concat(ungrouped, grouped))),
                 Math.max(view.oldestReadyMillis(), blocked.millis()),
                 "the longest wait");
     }
@@ -524,7 +544,8 @@ final class QueueRun {
                     .map(state -> shard.all(message -> group.equals(message.group) && message.state == state)
                             .count())
                     .toList();
-            if (counts.get(0) + counts.get(1) + counts.get(2) > 0) {
+            boolean isAlive = counts.get(0) + counts.get(1) + counts.get(2) > 0;
+            if (isAlive || counts.get(3) > 0) {
                 var heads = shard.heads(group);
                 boolean hasDetails = shard.level >= FeatureBound.ISOLATION;
                 views.add(new GroupView(
@@ -532,7 +553,8 @@ final class QueueRun {
                         counts.get(0),
                         counts.get(1),
                         counts.get(2),
-                        !shard.ring.contains(group),
+                        !shard.ring.contains(group)
+                                && (isAlive || shard.pausedGroups().anyMatch(group::equals)),
                         heads.isEmpty() ? null : shard.waiting(heads.getFirst()),
                         hasDetails ? counts.get(3) : 0,
                         hasDetails ? shard.longestWait(heads.stream()) : 0,
@@ -544,7 +566,19 @@ final class QueueRun {
     }
 
     private ShardView expectedView(NaiveShard shard) {
-        long groups = groupsOf(shard).size();
+        var views = groupsOf(shard);
+        long groups = views.stream()
+                .filter(view -> view.ready() + view.inFlight() + view.delayed() > 0)
+                .count();
+        boolean hasRuns = shard.level >= FeatureBound.SCHEDULE_RUNS;
+        long limit = shard.settings.groupMessagesMax();
+        var full = views.stream()
+                .filter(view ->
+                        hasRuns && limit > 0 && view.ready() + view.inFlight() + view.delayed() + view.dead() >= limit);
+        var own = schedules.rows().stream()
+                .filter(row -> hasRuns && row.id().shard().equals(shard.shard))
+                .map(ScheduleRow::status)
+                .toList();
         return new ShardView(
                 true,
                 shard.birth,
@@ -569,7 +603,12 @@ final class QueueRun {
                 shard.lastRedrive,
                 shard.flow(),
                 shard.isFull(),
-                (int) shard.pausedGroups().count());
+                (int) shard.pausedGroups().count(),
+                (int) full.count(),
+                own.size(),
+                (int) own.stream()
+                        .filter(status -> !status.paused() && status.history().consecutiveSkips() >= 2)
+                        .count());
     }
 
     private static QueueQueryResult.@Nullable RedriveView redriveOf(NaiveShard shard) {
@@ -581,8 +620,9 @@ final class QueueRun {
     }
 
     private long oldestReady(NaiveShard shard) {
-        return shard.all(message -> message.state == MessageState.READY)
+        return Stream.concat(shard.firstHeld(), shard.all(message -> message.state == MessageState.READY))
                 .filter(message -> message.group == null
+                        || message.isHeld()
                         || (shard.ring.contains(message.group)
                                 && shard.heads(message.group).contains(message)))
                 .mapToLong(message -> now - message.since)

@@ -11,6 +11,7 @@ import io.holdfast.queue.QueueCommand.Pause.Directions;
 import io.holdfast.queue.QueueQuery;
 import io.holdfast.queue.QueueQueryResult.BlockedAge;
 import io.holdfast.queue.QueueSettings;
+import io.holdfast.queue.ScheduleDefinition.Overlap;
 import io.holdfast.queue.Settlement;
 import io.holdfast.queue.WaitReason;
 import io.holdfast.testing.Concurrent;
@@ -34,8 +35,8 @@ class WaitingAgeTest {
     @EnumSource
     void everyReasonRaisesAnAge(WaitReason reason) throws IOException {
         queue.configure(settingsFor(reason));
-        queue.send("a");
-        long waiting = queue.send("a");
+        send(reason);
+        long waiting = send(reason);
         cause(reason, queue.receiveOne()).run();
 
         queue.pass(WAIT);
@@ -64,11 +65,20 @@ class WaitingAgeTest {
         assertThat(alertedAge()).isZero();
     }
 
+    private long send(WaitReason reason) {
+        if (reason != WaitReason.SCHEDULE_OVERLAP) {
+            return queue.send("a");
+        }
+        queue.defineSchedule(Overlap.ALLOW);
+        return queue.runSchedule(QueueFixture.newMessage(null));
+    }
+
     private static QueueSettings settingsFor(WaitReason reason) {
         var base = new QueueFixture.SettingsBuilder();
         base.inFlightMax = 1;
         return switch (reason) {
-            case PAUSED, GROUP_PAUSED, GROUP_ORDER, GROUP_DELAY -> settings().build();
+            case PAUSED, GROUP_PAUSED, GROUP_ORDER, GROUP_DELAY, SCHEDULE_OVERLAP ->
+                settings().build();
             case IN_FLIGHT_LIMIT -> settings().concurrency(8).of(base.settings());
             case RATE -> settings().rate(ONE_A_MINUTE).build();
             case GROUP_CONCURRENCY -> settings().concurrency(1).build();
@@ -80,6 +90,11 @@ class WaitingAgeTest {
         return switch (reason) {
             case IN_FLIGHT_LIMIT, GROUP_ORDER, GROUP_CONCURRENCY -> () -> {};
             case RATE, GROUP_RATE -> () -> queue.ack(first);
+            case SCHEDULE_OVERLAP ->
+                () -> {
+                    queue.defineSchedule(Overlap.SKIP);
+                    queue.receive(1);
+                };
             case GROUP_DELAY ->
                 () -> queue.settle(QueueFixture.settlement(first, Settlement.Verdict.FAIL, 2 * WAIT, null));
             case PAUSED, GROUP_PAUSED ->

@@ -113,8 +113,8 @@ class FlowControlTest {
     }
 
     @Test
-    void groupsAreListedBehindManyThatHaveOnlyDeadLetters() {
-        api.put("q", "{'onExpiry':'bury'}");
+    void fullGroupIsListedBehindManyThatHaveOnlyDeadLetters() {
+        api.put("q", "{'onExpiry':'bury','groupMessagesMax':2}");
         for (int from = 0; from <= QueueLimits.SCAN_MAX; from += 100) {
             var messages = IntStream.range(from, from + 100)
                     .mapToObj("{'body':1,'ttl':'1s','group':'a%d'}"::formatted)
@@ -123,10 +123,11 @@ class FlowControlTest {
         }
         pass(Duration.ofSeconds(2));
         api.post("queues/$q/messages?group=z", "1");
+        api.post("queues/$q/messages?group=z", "2");
 
-        var cursor = api.get("queues/$q/groups").path("cursor").asString();
+        var cursor = api.get("queues/$q/groups?full=true").path("cursor").asString();
 
-        assertThat(api.get("queues/$q/groups?cursor=" + cursor).findValuesAsString("group"))
+        assertThat(api.get("queues/$q/groups?full=true&cursor=" + cursor).findValuesAsString("group"))
                 .containsExactly("z");
     }
 }

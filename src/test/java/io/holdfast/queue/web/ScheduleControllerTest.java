@@ -6,8 +6,10 @@ import io.holdfast.testing.Eventually;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
 import io.holdfast.web.InMemoryCoordinationGroup;
+import io.holdfast.web.Page;
 import io.holdfast.web.SettableScheduleClock;
 import io.holdfast.web.SwitchableFeatureLevel;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 @EdgeTest
@@ -236,5 +239,136 @@ class ScheduleControllerTest {
         assertThat(calls.post("definitions/plan", "{'queues':{'$new':{'shards':2}}," + section)
                         .detail())
                 .contains(calls.expand("$new"), "several shards");
+    }
+
+    private JsonNode receive(String wait) {
+        return calls.post("queues/$q/receive", "{'max':10,'visibility':'10m','wait':'" + wait + "'}")
+                .json()
+                .path("messages");
+    }
+
+    private String receipt(JsonNode messages) {
+        assertThat(messages).hasSize(1);
+        assertThat(messages.path(0).hasNonNull("group")).isFalse();
+        return "queues/$q/receipts/" + messages.at("/0/receipt").asString();
+    }
+
+    @Test
+    void redrivenMessagesRunOneAtATimeAndDelayLaterRuns() {
+        define(HOURLY);
+        for (int i = 0; i < 2; i++) {
+            calls.post(PATH + "/run", "");
+            calls.post(receipt(receive("20s")) + "/dead", "{}");
+        }
+        calls.post(PATH + "/run", "");
+        var running = receipt(receive("20s"));
+
+        calls.post("queues/$q/redrive", "{}");
+        Eventually.until(() -> calls.stat("q", "/dead").equals("0"));
+
+        assertThat(receive("0s")).isEmpty();
+        assertThat(calls.peek("q", "/waitReason")).containsExactly("schedule-overlap", "schedule-overlap", "");
+        for (int i = 0; i < 2; i++) {
+            calls.delete(running);
+            assertThat(calls.post(PATH + "/run", "").detail())
+                    .contains("stop the worker")
+                    .doesNotContain("cancel");
+            running = receipt(receive("20s"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run", "resume", "timing"})
+    void repairEndsTheSeriesOfSkips(String repair) {
+        define(HOURLY);
+        awaitAt("13:00", "/sent", "1");
+        awaitAt("14:00", "/consecutiveSkips", "1");
+        awaitAt("15:00", "/consecutiveSkips", "2");
+        var listed = calls.get("queues?stats=true&prefix=$").at("/queues/0/stats");
+        assertThat(listed.path("schedules").asInt()).isEqualTo(1);
+        assertThat(listed.path("skippingSchedules").asInt()).isEqualTo(1);
+        calls.post("queues/$q/purge", "{}");
+
+        switch (repair) {
+            case "run" -> calls.post(PATH + "/run", "");
+            case "resume" -> List.of("/pause", "/resume").forEach(action -> calls.post(PATH + action, ""));
+            default -> define(HOURLY.replace("1h", "2h"));
+        }
+
+        assertThat(calls.get(PATH).path("consecutiveSkips").asInt()).isZero();
+        assertThat(calls.stat("q", "/skippingSchedules")).isEqualTo("0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 5, 500})
+    void schedulesOfAllQueuesAreListedOnceInOrder(int limit) {
+        var queues = List.of("q", "qa", "qb", "qc", "qd", "r");
+        var expected = new ArrayList<String>();
+        for (var queue : queues) {
+            calls.put(queue, "{}");
+            for (var name : List.of("a", "b")) {
+                calls.put(queue + "/schedules/" + name, HOURLY);
+                expected.add(calls.prefix + queue + name);
+            }
+        }
+        var listed = new ArrayList<String>();
+        var cursor = "";
+
+        do {
+            var page = calls.get("schedules?prefix=$q&limit=" + limit + "&cursor=" + cursor);
+            assertThat(page.path("schedules")).hasSizeLessThanOrEqualTo(limit);
+            page.path("schedules")
+                    .forEach(one -> listed.add(
+                            one.path("queue").asString() + one.path("schedule").asString()));
+            cursor = page.path("cursor").asString("");
+        } while (!cursor.isEmpty());
+
+        assertThat(listed).isEqualTo(expected.subList(0, 10));
+        queues.forEach(queue -> calls.delete("queues/$" + queue));
+        assertThat(calls.get("schedules?prefix=$").path("schedules")).isEmpty();
+        assertThat(calls.get("schedules?cursor=" + Page.cursorAfter("q"))
+                        .path("detail")
+                        .asString())
+                .contains("cursor");
+    }
+
+    @Test
+    void planReportsAScheduleThatStaysPaused() {
+        var file = "{'schedules':{'$q':{'s':" + HOURLY + "}}}";
+        define(HOURLY);
+        assertThat(calls.post("definitions/plan", file).json().has("warnings")).isFalse();
+
+        calls.post(PATH + "/pause", "");
+
+        assertThat(calls.post("definitions/plan", file).json().at("/warnings/0").asString())
+                .contains(calls.expand("s of $q"), "stays paused");
+        assertThat(calls.post("definitions/plan", file.replace("'every'", "'paused':true,'every'"))
+                        .json()
+                        .has("warnings"))
+                .isFalse();
+    }
+
+    @Test
+    void planShowsARemovedSetting() {
+        define("{'cron':'@daily','message':{'body':1}}");
+
+        var change = calls.post("definitions/plan", "{'schedules':{'$q':{'s':" + HOURLY + "}}}")
+                .json()
+                .at("/changes/0");
+
+        assertThat(change.findValuesAsString("setting")).containsExactly("cron", "every");
+        assertThat(change.findValuesAsString("after")).containsExactly("none", "1h");
+        assertThat(change.path("settings").toString()).isEqualTo(calls.expand(HOURLY));
+    }
+
+    @Test
+    void numberedWeekdaysOfQuartzAreAcceptedWithAWarning() {
+        var settings = "{'cron':'0 0 12 ? * 2-6','message':{'body':1}}";
+
+        var plan = calls.post("definitions/plan", "{'schedules':{'$q':{'s':" + settings + "}}}");
+
+        assertThat(plan.json().at("/warnings/0").asString()).contains("Quartz");
+        assertThat(define(settings).json().at("/warnings/0").asString()).contains("Quartz");
+        assertThat(define(HOURLY).json().has("warnings")).isFalse();
     }
 }
