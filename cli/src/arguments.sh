@@ -113,7 +113,8 @@ split_arguments() { # command, arguments...
       --[A-Za-z]*)
         [ -z "$(option "$1")" ] || misused "$command: $1 can be given only once"
         if takes_value "$1"; then
-          [ -n "${2:-}" ] || misused "$command: $1 needs a value"
+          # Command substitution strips line breaks. A filter of nothing else would vanish, and widen a purge.
+          [[ ${2:-} = *[!$'\n']* ]] || misused "$command: $1 needs a value"
           OPTIONS+=("$1=$2")
           shift
         else
@@ -217,7 +218,7 @@ parse_output_option() { # command and its arguments; sets REST, and OUTPUT
     deadlocks\ * | session\ * | group\ * | definitions\ * | load\ * | regions\ * | node\ * | version\ *) ;;
     'queue list' | 'queue stats' | 'queue describe' | 'cache list' | 'cache stats' | 'cache describe' | 'keys list') ;;
     'queue peek' | 'queue message' | 'queue groups' | 'queue pause' | 'queue resume' | 'topic describe') ;;
-    'queue consumers' | 'queue retry' | 'queue deliver' | 'topic list') ;;
+    'queue consumers' | 'queue retry' | 'queue deliver' | 'topic list' | 'schedule list') ;;
     schedule\ * | 'topic listen' | 'backup inspect' | 'cache view' | 'cache watch') [ $# -gt 4 ] || return 0 ;;
     'cache line') [ $# -gt 5 ] || return 0 ;;
     *) return 0 ;;

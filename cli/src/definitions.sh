@@ -162,6 +162,7 @@ print_plan() { # of ANSWER
       if [ "$action" = CREATE ]; then say "  $setting: $after"; else say "  $setting: ${before:-none} -> ${after:-none}"; fi
     done
   done
+  print_warnings 2>&1 # they are part of the plan, which is often saved or reviewed
 }
 
 apply_changes() { # their number; reads them from standard input

@@ -33,8 +33,8 @@ Queues:
                              standard input, and is acknowledged if the command succeeds, or marked as failed if not
   holdfast queue peek NAME [ready|in-flight|delayed|dead]   show the first messages, without receiving them
   holdfast queue message NAME ID           show one message with its attributes, last failure and body
-  holdfast queue groups NAME [--sort -ready] [--paused]
-                             list the message groups of a queue, and what each waits for; or the largest, or the paused ones
+  holdfast queue groups NAME [--sort -ready] [--paused | --full]
+                             list the message groups of a queue, and what each waits for; or the largest, paused or full ones
   holdfast queue consumers NAME            list the consumers of a queue on all nodes
   holdfast queue stats NAME                show the number of messages by state, and their size and age
   holdfast queue pause NAME [--group G] [--only send|receive] [--for 10m]
@@ -54,8 +54,9 @@ Schedules:
   holdfast schedule create QUEUE NAME [--cron EXPRESSION] [--zone ZONE] [--every 5m] [--overlap skip|allow] [--catch-up 1h]
                              [--group G] [--ttl 1h] [--priority 0-9] [--type TYPE] BODY
                              create or replace a schedule, which sends the message at the times of --cron or --every
-  holdfast schedule list QUEUE [--prefix PREFIX]
-                             list the schedules with their next times; in a pipe, only their names
+  holdfast schedule list [QUEUE] [--prefix PREFIX]
+                             list the schedules with their next times; in a pipe, only their names. Without QUEUE, list
+                             those of all queues, or of the queues with the prefix
   holdfast schedule describe QUEUE NAME    show the next times, the last message, and why occurrences were skipped
   holdfast schedule pause QUEUE NAME       send nothing until the schedule is resumed
   holdfast schedule resume QUEUE NAME      continue with the next occurrence
@@ -195,6 +196,7 @@ TEXT
       cat <<'TEXT'
 
 The command gets HOLDFAST_QUEUE, HOLDFAST_MESSAGE (the id), HOLDFAST_ATTEMPT, HOLDFAST_FENCE and HOLDFAST_SUBJECT.
+HOLDFAST_SCHEDULE and HOLDFAST_SCHEDULED_AT identify the occurrence of a schedule.
 TEXT
       ;;
     'schedule create')
@@ -229,7 +231,8 @@ TEXT
     definitions\ *)
       cat <<'TEXT'
 
-The file has the settings of queue create and cache create. Omitted settings are reset to their defaults.
+The file has the settings of queue create and cache create. Omitted settings are reset to their defaults,
+except that a paused schedule stays paused, with a warning, unless the file has "paused": false.
   {"queues": {"jobs": {"ttl": "1d"}}, "caches": {"users": {}}, "semaphores": {"db": {"permits": 3}},
    "schedules": {"jobs": {"nightly": {"cron": "@daily", "message": {"text": "report"}}}}}
 TEXT

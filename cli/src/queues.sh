@@ -22,12 +22,13 @@ queue_list() {
   query=prefix=$(encoded "${OPERANDS[0]:-}")$(option_query search sort)
   if ! is_for_reading; then pages "/queues?limit=500&$query" queues queue; return; fi
   lines=$(rows_with_stats queue "$query" \
-    stats.{ready,inFlight,delayed,dead,bytes,oldestReadyMillis,sendingPaused,receivingPaused,full,oldestBlockedMillis}) || exit
+    stats.{ready,inFlight,delayed,dead,bytes,oldestReadyMillis,sendingPaused,receivingPaused,full,oldestBlockedMillis,fullGroups}) || exit
   printf '%s' "$lines" | awk -F "$PART" -v OFS="$PART" '{
     $8 = $8 == "true" ? ($9 == "true" ? "paused" : "sending paused") : ($9 == "true" ? "receiving paused" : "active")
     if ($10 == "true") $8 = $8 == "active" ? "full" : "full, " $8
     if ($11 + 0 > $7 + 0) $7 = $11
-    if ($12 != "") $8 = "unavailable; counts are incomplete"
+    if ($12 > 0) $8 = ($8 == "active" ? "" : $8 ", ") $12 " full group(s)"
+    if ($13 != "") $8 = "unavailable; counts are incomplete"
     print
   }' | print_table "QUEUE READY IN-FLIGHT DELAYED DEAD SIZE:size OLDEST:time STATE"
 }
@@ -37,8 +38,9 @@ queue_groups() {
   parse_arguments "queue groups" queue "$@"
   path="/queues/$(encoded "$NAME")/groups?limit=100$(option_query sort)"
   [ -z "$(option --paused)" ] || path="$path&paused=true"
-  if is_for_reading; then titles="$titles DEAD OLDEST:time SEND-PAUSED:flag RECEIVE-PAUSED:flag"; fi
-  print_list "$titles" "$path" groups group ready inFlight delayed blocked waitReason dead oldestMillis sendingPaused receivingPaused
+  [ -z "$(option --full)" ] || path="$path&full=true"
+  if is_for_reading; then titles="$titles DEAD OLDEST:time SEND-PAUSED:flag RECEIVE-PAUSED:flag FULL:flag"; fi
+  print_list "$titles" "$path" groups group ready inFlight delayed blocked waitReason dead oldestMillis sendingPaused receivingPaused full
 }
 
 queue_consumers() {
@@ -61,6 +63,8 @@ queue_pause() {
     *) misused "queue pause: --only must be send or receive, not '$(option --only)'" ;;
   esac
   time=$(option --for)
+  # The server reads a duration of 0 as unlimited.
+  [[ $time != *0* || $time = *[1-9]* ]] || misused "queue pause: --for must be longer than 0; omit it to pause until resumed"
   call POST "/queues/$(encoded "$NAME")/pause" "{$body$(option_members for group)}" 15
   [ "$STATUS" = 200 ] || fail_request
   local warning
@@ -179,7 +183,9 @@ queue_receive() {
   HOLDFAST_ATTEMPT=$(header holdfast-attempt)
   HOLDFAST_FENCE=$(header holdfast-fence)
   HOLDFAST_SUBJECT=$(decoded "$(header holdfast-subject)")
-  export HOLDFAST_QUEUE=$name HOLDFAST_MESSAGE HOLDFAST_ATTEMPT HOLDFAST_FENCE HOLDFAST_SUBJECT
+  HOLDFAST_SCHEDULE=$(decoded "$(header holdfast-attribute-schedule)")
+  HOLDFAST_SCHEDULED_AT=$(decoded "$(header holdfast-attribute-scheduled-at)")
+  export HOLDFAST_QUEUE=$name HOLDFAST_MESSAGE HOLDFAST_ATTEMPT HOLDFAST_FENCE HOLDFAST_SUBJECT HOLDFAST_SCHEDULE HOLDFAST_SCHEDULED_AT
   cp "$WORK/answer" "$WORK/message"
   visibility=$(header holdfast-visibility-millis)
   extend_visibility "$receipt" "${visibility:-30000}" &
@@ -243,6 +249,7 @@ queue_stats() {
       "Waiting consumers=waiters" "Sending paused:flag=sendingPaused" "Receiving paused:flag=receivingPaused" \
       Runnable=runnable "Throttled groups=throttledGroups" "Waits for=waitReason" "Missed publications=counts.skipped" \
       Full:flag=full "Oldest blocked:time=oldestBlockedMillis" "Paused groups=pausedGroups" "Missing nodes=missingNodes.*" \
+      "Full groups=fullGroups" Schedules=schedules "Skipping schedules=skippingSchedules" \
       "Resumes in:limit=pauseRemainingMillis" "Unavailable shards=unavailable.*" | columns
     return
   fi
@@ -255,6 +262,7 @@ queue_stats() {
 queue_redrive() {
   [ $# -le 2 ] || misused "queue redrive: expected a name and an optional reason prefix"
   local body='{}'
+  [ $# -lt 2 ] || [ -n "$2" ] || misused "queue redrive: the reason must not be empty; omit it to redrive all dead messages"
   [ $# -lt 2 ] || body="{\"reason\":$(quote "$2")}"
   call POST "/queues/$(encoded "$1")/redrive" "$body" 15
   [ "$STATUS" = 202 ] || fail_request

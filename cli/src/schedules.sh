@@ -34,26 +34,36 @@ schedule_create() {
 }
 
 report_schedule() { # what happened to the schedule in ANSWER
+  print_warnings
   if print_if_json; then return; fi
   if [ "$(member paused)" = true ]; then say "$1 $NAME; it is paused."; else say "$1 $NAME; it is next due at $(member next.0)."; fi
 }
 
 schedule_list() {
-  local path lines
-  parse_arguments "schedule list" queue "$@"
-  path="/queues/$(encoded "$NAME")/schedules?limit=100$(option_query prefix)"
-  if ! is_for_reading; then pages "$path" schedules schedule; return; fi
-  lines=$(pages "$path" schedules schedule cron zone next.0 sent consecutiveSkips blocked every paused) || exit
-  printf '%s' "$lines" | awk -F "$PART" -v OFS="$PART" '{
-    if ($8 != "") $2 = "every " $8
-    if ($7 == "") $7 = $9 == "true" ? "paused" : "active"
+  local path=/schedules lines titles="SCHEDULE WHEN ZONE NEXT SENT SKIPS-IN-A-ROW STATE"
+  local -a keys=(schedule)
+  split_arguments "schedule list" "$@"
+  if [ "${#OPERANDS[@]}" -eq 0 ]; then
+    keys=(queue schedule) titles="QUEUE $titles"
+  else
+    parse_arguments "schedule list" queue "$@"
+    path=/queues/$(encoded "$NAME")/schedules
+  fi
+  path="$path?limit=100$(option_query prefix)"
+  if ! is_for_reading; then pages "$path" schedules "${keys[@]}" | tr "$PART" '\t'; return "${PIPESTATUS[0]}"; fi
+  lines=$(pages "$path" schedules "${keys[@]}" cron zone next.0 sent consecutiveSkips blocked every paused) || exit
+  printf '%s' "$lines" | awk -F "$PART" -v OFS="$PART" -v n="${#keys[@]}" '{
+    cron = n + 1; skips = n + 5; state = n + 6; every = n + 7; paused = n + 8
+    if ($every != "") $cron = "every " $every
+    if ($state == "") $state = $paused == "true" ? "paused" : ($skips > 0 ? "skipping" : "active")
     print
-  }' | print_table "SCHEDULE WHEN ZONE NEXT SENT SKIPS-IN-A-ROW STATE"
+  }' | print_table "$titles"
 }
 
 schedule_describe() {
   parse_schedule describe "$@"
   fetch "$SCHEDULE"
+  print_warnings
   print_if_json || fields Cron=cron Every=every Zone=zone Overlap=overlap "Catch up=catchUp" Paused:flag=paused Principal=principal \
     Next=next.0 Then=next.1 Then=next.2 "Blocked by=blocked" Sent=sent "Last message=lastMessage.id" \
     "Last message due=lastMessage.scheduledAt" "Skipped (overlap)=skipped.overlap" "Skipped (missed)=skipped.missed" \

@@ -123,6 +123,29 @@ class CommandLineIT {
     }
 
     @Test
+    void scheduleIsFoundWithoutItsQueueAndItsWorkerGetsTheOccurrence() {
+        assertThat(run(0, """
+                holdfast queue create cli.all
+                holdfast schedule create cli.all 'leap day' --cron '30 2 29 2 *' job
+                holdfast definitions export --prefix cli.all >all.json
+                holdfast schedule pause cli.all 'leap day'
+                holdfast definitions apply all.json
+                holdfast schedule list --prefix cli.all | cat
+                holdfast schedule list -o table
+                holdfast schedule run cli.all 'leap day'
+                holdfast queue receive cli.all --wait 10s -- sh -c 'echo "$HOLDFAST_SCHEDULE at $HOLDFAST_SCHEDULED_AT"'
+                holdfast schedule create cli.all quartz --cron '0 0 12 ? 2 2#5' job
+                holdfast queue groups cli.all --full -o table
+                holdfast queue delete cli.all --yes"""))
+                .contains(
+                        "warning: schedule leap day of cli.all: it stays paused",
+                        "cli.all\tleap day\n",
+                        "Sunday in Quartz")
+                .containsPattern("cli.all +leap day +30 2 29 2 .* paused\n")
+                .containsPattern("leap day at \\d{4}-[-\\d]+T[:.\\d]+Z\n");
+    }
+
+    @Test
     void keysAreDeletedByPrefix() {
         assertThat(run(0, """
                 holdfast cache create cli.prefix

@@ -58,6 +58,9 @@ class CommandLineInputTest {
             schedule delete --yes -- @ @; cache delete --yes --prefix @ -- @
             definitions export --prefix @; keys create --ttl @ -- @ @ @; keys revoke -- @""".split("; |\n"));
 
+    /** An encoded blank in a path or a query, or a blank string in JSON. */
+    private static final Pattern BLANK_FILTER = Pattern.compile("[/=](%0A|%0D|%20)|[:\\[]\"( |\\\\u000[ad])*\"");
+
     @TempDir
     private Path home;
 
@@ -147,6 +150,7 @@ class CommandLineInputTest {
                 "cache delete c -y",
                 "cache purge c -y",
                 "cache put c k --tag '' v",
+                "queue pause q --for 0s",
                 "keys create a reader --ttl ''"
             })
     void argumentThatWouldBeIgnoredIsRefused(String command) {
@@ -202,6 +206,39 @@ class CommandLineInputTest {
 
         Files.writeString(home.resolve("key"), "\ufeffhf_key", StandardCharsets.UTF_16LE);
         assertThat(run("--key-file key locks").output()).contains("UTF-16");
+    }
+
+    /** Each command is refused, or its request contains the filter, which the server then checks. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "queue purge q --group @", "queue purge q --group=@", "queue purge q @", "queue purge q --group g @",
+                        "queue redrive q @",
+                "queue retry q @", "queue pause q --group @", "queue pause q --for @", "queue pause q --only @",
+                        "queue resume q --group @",
+                "cache delete c @", "cache delete c --yes --prefix @", "cache purge c @", "schedule delete q @ --yes"
+            })
+    void blankFilterNeverWidensADestructiveCommand(String command) {
+        for (var blank : List.of("", "\\n", "\\n\\n", "\\r\\n", " ")) {
+            int before = node.requests().size();
+            node.answers(400, "{}");
+
+            var outcome = run(command.replace("@", "$'" + blank + "'"));
+
+            assertThat(outcome.exitCode()).isNotZero();
+            assertThat(node.requests().stream().skip(before))
+                    .as("filter '%s'", blank)
+                    .allMatch(request -> BLANK_FILTER
+                            .matcher(request.target() + request.body())
+                            .find());
+        }
+    }
+
+    @Test
+    void filterFromALineOfAFileSelectsItsGroup() {
+        run("queue purge q --group $'acme\\n'");
+
+        assertThat(node.requests().getFirst().body()).isEqualTo("{\"group\":\"acme\"}");
     }
 
     private Outcome run(String arguments) {
