@@ -18,6 +18,7 @@ export const NAVIGATION = {
   waits: () => hasRole('reader', 'lock'),
   sessions: () => true,
   queues: readsSome('queue'),
+  schedules: readsSome('queue'),
   topics: readsSome('topic'),
   caches: readsSome('cache'),
   semaphores: readsSome('semaphore'),
@@ -29,7 +30,7 @@ export const NAVIGATION = {
 };
 
 /** The modules that are not named like their pages. */
-const MODULES = {semaphores: 'others', elections: 'others', groups: 'others'};
+const MODULES = {semaphores: 'others', elections: 'others', groups: 'others', schedules: 'all-schedules'};
 
 let opened = 0;
 /** Whether the user has just come from another page. */

@@ -58,3 +58,9 @@ export function clock(date) {
   const [day, time] = new Date(date.getTime() - date.getTimezoneOffset() * 60000).toISOString().split(/[T.]/);
   return date.toDateString() === new Date().toDateString() ? time : `${day} ${time}`;
 }
+
+/** The first line of a text, with an ellipsis if anything is omitted. @param {string} text @param {number} length */
+export function excerpt(text, length) {
+  const start = [...text.trim().split('\n', 1)[0]].slice(0, length).join('');
+  return start === text.trim() ? text : `${start} …`;
+}

@@ -1,13 +1,14 @@
-// The bodies of messages: one line each, exactly as they were sent, and the rest on a click.
+// The bodies of messages: in a table one line each, exactly as they were sent, and formatted on the page of a message.
 
 import {call} from '../api.js';
 import {redraw} from '../state.js';
 import {bytes} from '../text.js';
-import {html, muted} from '../parts/basics.js';
+import {Facts, html, muted, Panel} from '../parts/basics.js';
 
 /** A larger body is fetched only on a click. */
 const FETCHED_BYTES_MAX = 4096;
 const LINE_LENGTH = 80;
+const INDENTS_MAX = 20;
 
 /** The bodies on the page by the path of their message; a body never changes. @type {Map<string, {text: string, label: string, contentType: string, attributes: Record<string, string>}>} */
 let known = new Map();
@@ -16,7 +17,7 @@ let known = new Map();
 let opened = '';
 
 /** The source text of a member of a JSON object. JSON.parse would round its numbers. @param {string} json @param {string} name */
-function sourceOf(json, name) {
+export function sourceOf(json, name) {
   let depth = 0;
   let start = -1;
   for (const {0: token, index} of json.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*":?|[{}[\],]/g)) {
@@ -30,6 +31,30 @@ function sourceOf(json, name) {
   }
   return '';
 }
+
+/** Indents JSON without parsing it, so that numbers and escapes stay as they are. @param {string} json */
+function indented(json) {
+  let depth = 0;
+  const lineBreak = () => `\n${'  '.repeat(Math.min(depth, INDENTS_MAX))}`;
+  return json.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|\{\s*\}|\[\s*\]|[{}[\],:]|\s+/g, token => {
+    if (token === '{' || token === '[') {
+      depth++;
+      return token + lineBreak();
+    }
+    if (token === '}' || token === ']') {
+      depth--;
+      return lineBreak() + token;
+    }
+    return token === ',' ? token + lineBreak() : token === ':' ? ': ' : token.trim();
+  });
+}
+
+/** The body and attributes of one message. @param {{body: string, encoding: string, contentType?: string, attributes?: Record<string, string>}} props */
+export const Payload = ({body, encoding, contentType, attributes = {}}) => html`
+  <${Panel} title="Body" side=${muted([contentType, encoding === 'base64' && 'shown as base64'].filter(Boolean).join(', '))}>
+    ${body ? html`<pre class="value" tabindex="0">${encoding === 'json' ? indented(body) : body}</pre>` : html`<p class="none">The body is empty.</p>`}<//>
+  ${Object.keys(attributes).length > 0 && html`<${Panel} title="Attributes">
+    <${Facts} of=${Object.entries(attributes).map(([name, value]) => [name, html`<code class="exact">${value}</code>`])} /><//>`}`;
 
 /** @param {string} of */
 async function fetchBody(of) {

@@ -38,11 +38,11 @@ export const resume = (queue, group) => ({
   },
 });
 
-/** @param {string} queue @param {string} [group] @returns {Question} */
-export const purge = (queue, group) => ({
+/** @param {string} queue @param {string} [group] @param {string} [state] the initial choice @returns {Question} */
+export const purge = (queue, group, state) => ({
   title: `Purge messages of ${target(queue, group)}`,
   text: 'This cannot be undone.',
-  fields: [{id: 'state', label: 'State', options: ['dead', 'delayed', 'ready', 'all but those in flight'], value: group && 'ready'}, ...groupField(group)],
+  fields: [{id: 'state', label: 'State', options: ['dead', 'delayed', 'ready', 'all but those in flight'], value: state}, ...groupField(group)],
   name: group ?? queue,
   verb: 'Purge',
   danger: true,

@@ -1,24 +1,26 @@
-// The dead letters of a queue by reason, and their redrive.
+// The dead letters of a queue by failure, and their redrive.
 
 import {call} from '../api.js';
-import {number} from '../text.js';
-import {html, muted} from '../parts/basics.js';
+import {counted, excerpt, number} from '../text.js';
+import {html, Link, muted} from '../parts/basics.js';
 import {Action, filled} from '../parts/dialog.js';
 import {count, List, text} from '../parts/table.js';
 import {peek, retryMessages} from './messages.js';
 
 /** The most ids that one redrive accepts. */
 const SHOWN_MAX = 100;
+const CAUSES_MAX = 5;
+const CAUSE_LENGTH = 160;
 
 /** The path of the queue for which a redrive was started here. */
 let redriving = '';
 
-/** @param {string} of @returns {Question} */
-const redriveAll = of => ({
+/** @param {string} of @param {string} [prefix] a filter that the user can edit, but not remove @returns {Question} */
+const redriveAll = (of, prefix) => ({
   title: 'Redrive dead messages',
   text: 'They become ready again, oldest first, with their attempts reset. Fix the cause of the failures first.',
-  fields: [{id: 'reason', label: 'Filter by prefix of reason or last failure'}, {id: 'group', label: 'Filter by message group'},
-    {id: 'perSecond', label: 'Maximum messages per second'}],
+  fields: [{id: 'reason', label: 'Filter by prefix of reason or last failure', value: prefix, required: prefix !== undefined},
+    {id: 'group', label: 'Filter by message group'}, {id: 'perSecond', label: 'Maximum messages per second'}],
   verb: 'Redrive',
   run: async values => {
     await call('POST', `${of}/redrive`, {body: filled(values)});
@@ -41,20 +43,28 @@ async function progress(of, read) {
 export const readDeadLetters = async (of, peeks, read) =>
   ({task: await progress(of, read), messages: peeks ? (await peek(of, {state: 'dead'}, SHOWN_MAX, read)).messages : []});
 
-/** Groups by a field, the most frequent value first. @param {any[]} all @param {string} field @returns {[string, any[]][]} */
-const grouped = (all, field) => [...Map.groupBy(all, one => one[field] ?? '')].sort(([, one], [, other]) => other.length - one.length);
+/** The text that explains a dead letter best. The reason "failures" only refers to the last failure. @param {any} message */
+const causeOf = ({reason = '', failure = ''}) => reason === 'failures' && failure ? failure : reason;
 
-/** @param {any[]} messages */
-const reasons = messages => grouped(messages, 'reason').map(([reason, all]) => ({
-  reason, ids: all.map(({id}) => id), failures: grouped(all, 'failure').filter(([failure]) => failure).map(([failure, same]) => `${failure} (${same.length})`).join(', '),
-}));
+/** The most frequent causes, and one row for the others. @param {any[]} messages @returns {{cause?: string, kinds?: number, ids: string[]}[]} */
+function causes(messages) {
+  const all = [...Map.groupBy(messages, causeOf)].map(([cause, same]) => ({cause, ids: same.map(({id}) => id)}))
+    .sort((one, other) => other.ids.length - one.ids.length);
+  const others = all.slice(CAUSES_MAX);
+  return [...all.slice(0, CAUSES_MAX), ...others.length > 0 ? [{kinds: others.length, ids: others.flatMap(({ids}) => ids)}] : []];
+}
 
-/** @param {{of: string, dead: {task: any, messages: any[]}, total: number, reads: boolean, operates: boolean}} props */
-export const DeadLetters = ({of, dead: {task, messages}, total, reads, operates}) => html`
+/** @param {{queue: string, of: string, dead: {task: any, messages: any[]}, total: number, reads: boolean, operates: boolean}} props */
+export function DeadLetters({queue, of, dead: {task, messages}, total, reads, operates}) {
+  const partial = messages.length < total;
+  return html`
   ${task && html`<p>Redrive in progress: ${number(task.redriven)} of ${number(task.total)}.</p>`}
-  ${total > 0 && html`<${List} title=${reads ? 'Dead messages by reason' : 'Dead messages'} get=${`${of}/messages`} query=${{state: 'dead'}}
-    side=${operates && !task && html`<${Action} action=${redriveAll(of)}>Redrive all<//>`} rows=${reasons(messages)} id=${one => one.reason}
+  ${total > 0 && html`<${List} fixed title=${reads ? 'Dead messages by failure' : 'Dead messages'} get=${`${of}/messages`} query=${{state: 'dead'}}
+    side=${operates && !task && html`<${Action} action=${redriveAll(of)}>Redrive all<//>`} rows=${causes(messages)} id=${one => one.ids[0]}
     none=${reads ? 'Browse the dead messages below.' : 'The reasons are shown to keys that may write to this queue.'} columns=${[
-  text('Reason', one => one.reason || muted('none given')), text('Last failures', 'failures'),
-  count(messages.length < total ? `Of the first ${messages.length}` : 'Messages', one => one.ids.length),
-  text('', one => operates && html`<${Action} action=${retryMessages(of, one.ids)}>Retry ${one.ids.length}<//>`)]} />`}`;
+  text('Failure', one => one.kinds ? muted(counted(one.kinds, 'other failure')) : excerpt(one.cause, CAUSE_LENGTH)),
+  count(partial ? `Of the first ${messages.length}` : 'Messages', one => one.ids.length),
+  text('Example', one => html`<${Link} to=${['queues', queue, one.ids[0]]}><code class="figure">${one.ids[0]}</code><//>`),
+  text('', one => operates && html`<span class="acts"><${Action} action=${retryMessages(of, one.ids)}>Retry ${one.ids.length}<//>
+    ${partial && !task && one.cause && html`<${Action} action=${redriveAll(of, one.cause.split(/[\r\n]/, 1)[0])}>Redrive similar<//>`}</span>`)]} />`}`;
+}

@@ -1,8 +1,8 @@
 // The messages of a queue: browsing, sending and deleting.
 
 import {accepted, call, path} from '../api.js';
-import {counted, words} from '../text.js';
-import {Clock, Countdown, html, Panel} from '../parts/basics.js';
+import {counted, excerpt, words} from '../text.js';
+import {Clock, Countdown, html, Link, Panel} from '../parts/basics.js';
 import {Action, filled} from '../parts/dialog.js';
 import {filter, FilterField, Pages} from '../parts/filters.js';
 import {age, count, Table, text} from '../parts/table.js';
@@ -19,6 +19,7 @@ const WAIT_REASONS = {
   'group-concurrency': "a free place under the group's in-flight limit",
   'group-rate': "the group's rate limit",
   'group-paused': 'the group to be resumed',
+  'schedule-overlap': 'an earlier run of its schedule',
 };
 
 /** What a ready message, a group or a queue waits for. @param {{waitReason?: string, waitMillis?: number}} waiting */
@@ -27,6 +28,8 @@ export const waitsFor = ({waitReason, waitMillis = 0}) => !waitReason ? 'a consu
 
 const PAGE_ROWS = 10;
 const REQUESTS_MAX = 10;
+const REASON_LENGTH = 80;
+const ATTRIBUTE_LENGTH = 40;
 
 /**
  * Fills a page with several requests if necessary: each scans a bounded number of messages, and may find no match.
@@ -144,28 +147,31 @@ export const deliverNow = (of, id) => ({
 });
 
 /** What a message in any state waits for. @param {any} message */
-const awaited = message => message.state === 'ready' ? waitsFor(message) : message.state !== 'dead' && message.remainingMillis >= 0
+export const awaited = message => message.state === 'ready' || message.waitReason ? waitsFor(message) : message.state !== 'dead' && message.remainingMillis >= 0
   && html`${message.state === 'delayed' ? 'its due time, in' : 'an acknowledgement, for'} <${Countdown} of=${message.remainingMillis} /> <${Clock} of=${-message.remainingMillis} />`;
 
 /** @param {{of: string, message: any}} props */
 function Content({of, message}) {
   const {contentType, attributes = {}} = envelope(of, message) ?? {};
   return html`<${Body} queue=${of} message=${message} />
-    <div class="tags">${contentType && html`<small>${contentType}</small>`}${Object.entries(attributes).map(([name, value]) => html`<small class="tag">${name}=${value}</small>`)}</div>`;
+    <div class="tags">${contentType && html`<small>${contentType}</small>`}${Object.entries(attributes).map(([name, value]) => html`<small class="tag">${excerpt(`${name}=${value}`, ATTRIBUTE_LENGTH)}</small>`)}</div>`;
 }
 
-/** @param {{of: string, page: {messages: any[], cursor?: string}, query: Query, operates: boolean}} props */
-export const Messages = ({of, page, query: {state, group, cursor}, operates}) => html`<${Panel} title="Browse messages" get=${`${of}/messages`} query=${{state, group, cursor, bodies: true}}>
+/** The actions that the state of a message allows. @param {string} of @param {any} message @param {boolean} operates @returns {Question[]} */
+export const messageActions = (of, {id, state, waitReason}, operates) => [
+  ...state === 'dead' && operates ? [retryMessages(of, [id])] : [],
+  ...state === 'delayed' && !waitReason ? [deliverNow(of, id)] : [],
+  ...state === 'in-flight' ? [] : [deleteMessage(of, id)]];
+
+/** @param {{queue: string, of: string, page: {messages: any[], cursor?: string}, query: Query, operates: boolean}} props */
+export const Messages = ({queue, of, page, query: {state, group, cursor}, operates}) => html`<${Panel} title="Browse messages" get=${`${of}/messages`} query=${{state, group, cursor, bodies: true}}>
   <div class="filters"><label>State <select value=${state || ''} onChange=${event => filter({state: event.target.value})}>
     <option value="">any</option>${MESSAGE_STATES.map(one => html`<option value=${one}>${words(one)}</option>`)}</select></label>
     <${FilterField} id="group" label="Message group" /></div>
   <${Table} fixed rows=${page.messages} none=${page.cursor ? 'No match so far. The next page continues the search.' : 'No messages.'} columns=${[
-  text('Id', one => html`<code class="figure">${one.id}</code>`), text('State', one => html`<span class="figure">${words(one.state)}</span>`), age('Age', 'ageMillis'),
+  text('Id', one => html`<${Link} to=${['queues', queue, one.id]}><code class="figure">${one.id}</code><//>`), text('State', one => html`<span class="figure">${words(one.state)}</span>`), age('Age', 'ageMillis'),
   count('Attempts', 'attempts'), count('Priority', one => one.priority || undefined), text('Group', 'group'), text('Consumer', 'consumer'),
   text('Waits for', awaited),
-  text('Reason', one => [one.reason, one.failure].filter(Boolean).join(': ')), text('Body', one => html`<${Content} of=${of} message=${one} />`),
-  text('', one => one.state !== 'in-flight' && html`<span class="acts">
-    ${one.state === 'dead' && operates && html`<${Action} action=${retryMessages(of, [one.id])} />`}
-    ${one.state === 'delayed' && html`<${Action} action=${deliverNow(of, one.id)} />`}
-    <${Action} action=${deleteMessage(of, one.id)} /></span>`)]} />
+  text('Reason', one => excerpt([one.reason, one.failure].filter(Boolean).join(': '), REASON_LENGTH)), text('Body', one => html`<${Content} of=${of} message=${one} />`),
+  text('', one => one.state !== 'in-flight' && html`<span class="acts">${messageActions(of, one, operates).map(action => html`<${Action} action=${action} />`)}</span>`)]} />
   <${Pages} cursor=${page.cursor} /><//>`;

@@ -69,17 +69,18 @@ export const queuePage = {
     ${settings.topic && html`<p>Subscribes to <${Link} to=${['topics', settings.topic]} /> with <code>${patterns(settings.match)}</code>.</p>`}
     ${settings.warnings?.map(sentence => html`<${Warning}>${sentence}<//>`)}
     ${settings.session && html`<p>Temporary: it is deleted when the session <${Session} of=${settings.session} /> ends.</p>`}
+    <${DeadLetters} queue=${queue} of=${of} dead=${dead} total=${stats.dead} reads=${reads} operates=${operates} />
     <${Charts} of=${`${of}/history`} history=${past} charts=${[CHARTS.backlog, CHARTS.messageRates, CHARTS.oldestMessage]} />
-    <${DeadLetters} of=${of} dead=${dead} total=${stats.dead} reads=${reads} operates=${operates} />
     <${MessageGroups} of=${of} settings=${settings} groups=${groups} reads=${reads} operates=${operates} />
     <${Schedules} of=${of} page=${schedules} query=${query} writes=${reads} />
     <${Consumers} of=${of} page=${consumers} />
-    ${reads && html`<${Messages} of=${of} page=${page} query=${query} operates=${operates} />`}
+    ${reads && html`<${Messages} queue=${queue} of=${of} page=${page} query=${query} operates=${operates} />`}
     <${Panel} title="Statistics" get=${`${of}/stats`}>
       <${Facts} of=${[['Delayed', number(stats.delayed)], ['Oldest receivable', stats.oldestReadyMillis > 0 && html`<${Ago} of=${stats.oldestReadyMillis} />`],
     ['Oldest blocked', stats.oldestBlockedMillis > 0 && html`<${Ago} of=${stats.oldestBlockedMillis} />`], ['Size', bytes(stats.bytes)], ['Limit used', `${stats.usedPercent} %`],
     ['Consumers waiting', number(stats.waiters)], ['Sent', number(counts.sent)], ['Acknowledged', number(counts.acked)], ['Failed', number(counts.failed)], ['Redriven', number(counts.redriven)],
     ['Throttled groups', settings.groupRate && number(stats.throttledGroups)], ['Paused groups', stats.pausedGroups > 0 && number(stats.pausedGroups)],
+    ['Full groups', stats.fullGroups > 0 && number(stats.fullGroups)],
     ['Missed publications', settings.topic && number(counts.skipped)], ['Shard leaders', stats.shards.map(shard => shard.leader ?? 'none').join(', ')]]} /><//>
     <${Settings} kind="queue" definition=${settings} />`;
   },

@@ -1,10 +1,12 @@
 // The list of queues.
 
 import {WARNING_PERCENT} from '../alerts.js';
+import {counted} from '../text.js';
 import {Age, html, Link, Mark, muted} from '../parts/basics.js';
 import {listing, withFullStats} from '../parts/listing.js';
 import {count, names, numeric, rate, size, text} from '../parts/table.js';
 import {paused} from './controls.js';
+import {messagePage} from './message.js';
 import {queuePage} from './queue.js';
 import {createButton} from './settings.js';
 
@@ -33,6 +35,8 @@ export function State({stats}) {
   const warning = [
     (stats.unavailable ?? stats.unavailableGroups).length > 0 && 'shards unavailable',
     stats.full ? 'full' : stats.usedPercent >= WARNING_PERCENT && 'almost full',
+    stats.fullGroups > 0 && counted(stats.fullGroups, 'full group'),
+    stats.skippingSchedules > 0 && `${counted(stats.skippingSchedules, 'schedule')} skipping`,
     paused(stats) && `${paused(stats)} paused`].filter(Boolean).join(', ');
   return html`<${Mark} kind=${stats.full ? 'bad' : warning ? 'warn' : 'good'}>${warning || 'open'}<//>`;
 }
@@ -53,6 +57,7 @@ const list = listing({
     names('Queue', 'queues', 'queue'),
     text('Topic', one => one.topic && html`<${Link} to=${['topics', one.topic]} />`),
     text('State', State),
+    text('Schedules', one => one.stats.schedules > 0 && html`<${Link} to=${['schedules']} query=${{prefix: one.queue}}>${one.stats.schedules}<//>`),
     count('Ready', one => one.stats.ready),
     count('In flight', one => one.stats.inFlight),
     count('Delayed', one => one.stats.delayed),
@@ -66,4 +71,4 @@ const list = listing({
   ],
 });
 
-export const queues = [list, queuePage];
+export const queues = [list, queuePage, messagePage];

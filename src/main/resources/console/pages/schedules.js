@@ -2,7 +2,7 @@
 
 import {call, path} from '../api.js';
 import {number, words} from '../text.js';
-import {html, Mark, Panel} from '../parts/basics.js';
+import {html, Link, Mark, Panel} from '../parts/basics.js';
 import {Action, filled} from '../parts/dialog.js';
 import {FilterField, Pages} from '../parts/filters.js';
 import {count, Table, text} from '../parts/table.js';
@@ -33,14 +33,14 @@ export const createSchedule = queue => ({
   verb: 'Add',
   run: async ({name, cron, zone, every, overlap, catchUp, ...message}) => {
     const body = {...filled({cron, zone, every, overlap, catchUp}), message: parseMessage(message)};
-    await call('PUT', path`/queues/${queue}/schedules/${name}`, {body, conditions: {'If-None-Match': '*'}})
+    const {warnings = []} = await call('PUT', path`/queues/${queue}/schedules/${name}`, {body, conditions: {'If-None-Match': '*'}})
       .catch(onConflict(`The schedule ${name} already exists. Choose another name.`));
-    return `${name} was added.`;
+    return [`${name} was added.`, ...warnings.map(warning => `Warning: ${warning}.`)].join(' ');
   },
 });
 
 /** @param {any} definition @returns {Question[]} */
-function actions({queue, schedule, paused, version}) {
+export function actions({queue, schedule, paused, version}) {
   const of = () => path`/queues/${queue}/schedules/${schedule}`;
   const toggle = paused ? 'Resume' : 'Pause';
   return [{
@@ -69,29 +69,40 @@ function actions({queue, schedule, paused, version}) {
   }];
 }
 
-/** A time in the schedule's zone, with UTC as a tooltip. @param {string} at */
-const time = at => html`<div class="figure" title=${new Date(at).toISOString()}>${at.replace('T', ' ').replace(/(\.\d+)?(Z|[+-]\d\d:\d\d)$/, '')}</div>`;
+/** A time in the schedule's zone, with UTC as a tooltip. The offset distinguishes the passes of a repeated hour. @param {string} at */
+export function time(at) {
+  const [, day, clock, offset] = /^(.*)T([\d:]{8})[.\d]*Z?(.*)$/.exec(at) ?? [];
+  return html`<div title=${new Date(at).toISOString()}><span class="figure">${day} ${clock}</span>${offset && html` <small class="figure">${offset}</small>`}</div>`;
+}
 
 /** @param {any} schedule */
-function State({paused, blocked, consecutiveSkips}) {
+export const When = ({cron, every, zone}) => html`${cron ? html`<code>${cron}</code>` : `every ${every}`}<div><small>${zone}</small></div>`;
+
+/** @param {any} schedule */
+export const LastMessage = ({lastMessage: last}) => last && html`${time(last.scheduledAt)}<code class="figure">${last.id}</code>`;
+
+/** @param {any} schedule */
+export function State({paused, blocked, consecutiveSkips}) {
   const warning = blocked ? `late: ${words(blocked)}` : consecutiveSkips > 0 && 'skipping';
   return html`<${Mark} kind=${paused ? 'off' : warning ? 'warn' : 'good'}>${paused ? 'paused' : warning || 'active'}<//>`;
 }
 
 /** @param {any} schedule */
-const Skips = ({lastSkip, skipped}) => lastSkip && html`${time(lastSkip.scheduledAt)}${SKIP_REASONS[lastSkip.reason] ?? words(lastSkip.reason)}
+export const Skips = ({lastSkip, skipped}) => lastSkip && html`${time(lastSkip.scheduledAt)}${SKIP_REASONS[lastSkip.reason] ?? words(lastSkip.reason)}
   <div class="tags">${Object.entries(skipped).map(([reason, times]) => times > 0 && html`<small class="tag">${words(reason)}: ${number(times)}</small>`)}</div>`;
+
+/** @param {(schedule: any) => boolean} writes whether the key may change the schedule */
+export const scheduleColumns = writes => [
+  text('Schedule', one => html`<${Link} to=${['schedules', one.queue, one.schedule]} />${one.principal && html`<div><small>by ${one.principal}</small></div>`}`),
+  text('State', State), text('When', When), text('Next times', one => one.next.length > 0 && one.next.map(time)), count('Sent', 'sent'),
+  text('Last message', LastMessage), text('Last skip', Skips),
+  text('', one => writes(one) && html`<span class="acts">${actions(one).map(action => html`<${Action} action=${action} />`)}</span>`)];
 
 /** @param {{of: string, page: {schedules?: any[], cursor?: string, problem?: string}, query: Query, writes: boolean}} props */
 export function Schedules({of, page: {schedules = [], cursor, problem}, query, writes}) {
   const partial = Boolean(cursor || query.scheduleCursor) || query.schedule !== undefined;
   return (schedules.length > 0 || partial || problem) && html`<${Panel} title="Schedules" get=${`${of}/schedules`} query=${scheduleQuery(query)}>
     ${partial && html`<div class="filters"><${FilterField} id="schedule" label="Prefix" /></div>`}
-    <${Table} fixed rows=${schedules} id=${one => one.schedule} none=${problem ?? 'Nothing matches.'} columns=${[
-  text('Schedule', one => html`${one.schedule}${one.principal && html`<div><small>by ${one.principal}</small></div>`}`), text('State', State),
-  text('When', one => html`${one.cron ? html`<code>${one.cron}</code>` : `every ${one.every}`}<div><small>${one.zone}</small></div>`),
-  text('Next times', one => one.next.length > 0 && one.next.map(time)), count('Sent', 'sent'),
-  text('Last message', ({lastMessage: last}) => last && html`${time(last.scheduledAt)}<code class="figure">${last.id}</code>`), text('Last skip', Skips),
-  text('', one => writes && html`<span class="acts">${actions(one).map(action => html`<${Action} action=${action} />`)}</span>`)]} />
+    <${Table} fixed rows=${schedules} id=${one => one.schedule} none=${problem ?? 'Nothing matches.'} columns=${scheduleColumns(() => writes)} />
     <${Pages} id="scheduleCursor" cursor=${cursor} /><//>`;
 }

@@ -128,7 +128,7 @@ class ConsoleActionsIT {
         page.await(".ui.vat is full");
         assertThat(strings("return [...document.querySelectorAll('.picture title')].map(one => one.textContent);"))
                 .containsExactly("eu.*", ".ui.vat", ".ui");
-        page.open("queues/.ui.vat", "Largest and paused message groups", "the group's rate limit (");
+        page.open("queues/.ui.vat", "Largest, full and paused message groups", "the group's rate limit (");
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.holdfast.fixture.SharedCluster;
 import io.holdfast.testing.Eventually;
 import io.holdfast.web.Http;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
@@ -155,6 +156,121 @@ class ConsoleIncidentsIT {
         assertThat(node.get("/api/v1/queues/team-999/messages/" + id).string("state"))
                 .isEqualTo("ready");
         assertNoAlertFor("team-999");
+    }
+
+    @Test
+    void deadLettersAreGroupedByFailureAndOneGroupIsRetried() {
+        page.run("""
+                await send('PUT', '/queues/failing', {failuresMax: 1, visibility: '1h'});
+                await send('POST', '/queues/failing/messages/batch', {messages: Array.from({length: 100}, () => ({
+                  text: '{"order":1234567890123456789,"note":"<b>a, b</b>","lines":[]}', contentType: 'application/json',
+                  attributes: {trace: 'f'.repeat(200)}}))});
+                const {messages} = await send('POST', '/queues/failing/receive', {max: 100, wait: '20s'});
+                await Promise.all(messages.map(({receipt}, index) => send('POST', `/queues/failing/receipts/${receipt}/fail`,
+                  {reason: index < 30 ? '503' : `<b>${'com.example.'.repeat(12)}Exception</b>: order ${index}\\n\\tat Ledger.post`})));""");
+
+        for (int width : new int[] {390, 1360}) {
+            browser.show(width, 800, "light");
+            page.open("queues/failing?state=dead", "66 other failures");
+            assertThat(page.run("return document.querySelector('[aria-label^=Dead]').offsetHeight;")
+                            .asInt())
+                    .isLessThan(1_000);
+        }
+        page.clickInRow("503", "Retry 30");
+        confirm("Retry", "30 messages are ready again.");
+        page.run(
+                "await until(() => document.querySelector('[data-head=Reason]')?.textContent.includes('com.example'));");
+        assertThat(page.run(
+                                "return [...document.querySelectorAll('section')].filter(one => one.scrollWidth > one.clientWidth).length;")
+                        .asInt())
+                .isZero();
+
+        page.run("document.querySelector('[data-head=Example] a').click();");
+        page.await(
+                "Last failure",
+                "Exception</b>: order ",
+                "\tat Ledger.post",
+                "f".repeat(200),
+                "{\n  \"order\": 1234567890123456789,\n  \"note\": \"<b>a, b</b>\",\n  \"lines\": []\n}");
+        assertThat(page.run("return document.querySelectorAll('main b').length;")
+                        .asInt())
+                .isZero();
+        page.click("Delete");
+        confirm("Delete", "69 dead");
+        node.delete("/api/v1/queues/failing");
+    }
+
+    @Test
+    void groupThatDeadLettersHaveFilledIsPurgedByItsExactName() {
+        page.run("""
+                await send('PUT', '/queues/tenants', {groupMessagesMax: 1});
+                await send('POST', '/queues/tenants/messages?group=a%20%20b', {});
+                const {messages: [{receipt}]} = await send('POST', '/queues/tenants/receive', {wait: '20s'});
+                await send('POST', `/queues/tenants/receipts/${receipt}/dead`, {});""");
+        page.open("queues?search=tenants", "1 full group");
+        page.open("queues/tenants", "a  b");
+
+        page.clickInRow("a  b", "Purge");
+        page.await("Type a  b to confirm");
+        page.fill("confirmed", "a  b");
+        confirm("Purge", "1 message deleted.");
+
+        assertThat(post("/queues/tenants/messages?group=a%20%20b", "1")).isEqualTo(201);
+        node.delete("/api/v1/queues/tenants");
+    }
+
+    @Test
+    void scheduleIsFoundAndShowsItsMessage() {
+        page.run("""
+                await send('PUT', '/queues/team-500/schedules/leap',
+                  {cron: '30 2 29 2 *', zone: 'Europe/Berlin', message: {body: {kind: '<b>'}, attributes: {city: 'Bern'}}});""");
+
+        page.open("schedules", "team-500", "-02-29 02:30:00 +01:00");
+        page.click("leap");
+
+        page.await("{\n  \"kind\": \"<b>\"\n}", "Bern");
+        node.delete("/api/v1/queues/team-500/schedules/leap");
+    }
+
+    /** Enters a blank in each filter of each destructive dialog. The request must contain it, for the server to check. */
+    @Test
+    void blankFilterNeverWidensADestructiveAction() {
+        page.run("""
+                await send('PUT', '/caches/blanks', {});
+                await send('PUT', '/caches/blanks/entries/k', 1);
+                await send('PUT', '/queues/blanks', {});
+                for (const group of 'ab') await send('POST', `/queues/blanks/messages?group=${group}`, {});
+                const {messages: [{receipt}]} = await send('POST', '/queues/blanks/receive', {wait: '20s'});
+                await send('POST', `/queues/blanks/receipts/${receipt}/dead`, {reason: 'timeout'});""");
+
+        for (var filter : List.of(
+                "queues/Purge/group",
+                "queues/Pause/group",
+                "queues/Pause/for",
+                "queues/Redrive all/reason",
+                "queues/Redrive all/group",
+                "caches/Delete by prefix/prefix")) {
+            var parts = filter.split("/", -1);
+            for (var blank : List.of(" ", "\u00a0")) {
+                page.open("help");
+                page.open(parts[0] + "/blanks");
+                page.click(parts[1]);
+                page.fill(parts[2], blank);
+                var sent = page.run("""
+                        const original = fetch;
+                        let sent;
+                        globalThis.fetch = (url, options) => {
+                          if (options.method === 'GET') return original(url, options);
+                          sent = {...Object.fromEntries(new URL(url).searchParams), ...JSON.parse(options.body ?? '{}')};
+                          return Promise.reject(new Error('intercepted'));
+                        };
+                        part().querySelectorAll('[name=confirmed]').forEach(one => { one.value = 'blanks'; });
+                        part().querySelector('form').requestSubmit();
+                        try { return await until(() => sent); } finally { globalThis.fetch = original; }""");
+                assertThat(sent.path(parts[2]).asString("")).as(filter).isEqualTo(blank);
+            }
+        }
+        List.of("queues", "caches").forEach(kind -> node.delete("/api/v1/" + kind + "/blanks"));
     }
 
     private static void confirm(String button, String outcome) {

@@ -130,6 +130,9 @@ class ConsolePageIT {
         pages.put("sessions/" + made.path("worker").asString(), text);
         pages.put("queues", "console.jobs");
         pages.put("queues/console.jobs", "failures: " + text);
+        var dead = page.run("return (await send('GET', '/queues/console.jobs/messages?state=dead')).messages[0].id;");
+        pages.put("queues/console.jobs/" + dead.asString(), text);
+        pages.put("schedules", "All schedules");
         pages.put("caches", "console.users");
         pages.put("caches/console.users", "<b>a/b</b>");
         pages.put("caches/console.users/%3Cb%3Ea%2Fb%3C%2Fb%3E", "Home node:");
