@@ -273,6 +273,7 @@ public final class ClusterMembership {
                 features,
                 registrar,
                 new VoterSelection(nodeRegistry, this::isAlive),
+                () -> links.reachability().current(),
                 voters);
     }
 

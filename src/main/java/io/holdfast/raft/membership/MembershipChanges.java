@@ -12,6 +12,7 @@ import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerResponse.Stage;
 import io.holdfast.raft.peer.UpgradeAgreement;
 import io.holdfast.raft.plan.AdmissionRules;
+import io.holdfast.raft.plan.LinkMatrix;
 import io.holdfast.raft.plan.TransferReason;
 import io.holdfast.raft.ratis.PeerContacts;
 import io.holdfast.raft.ratis.RatisServer;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
@@ -57,6 +59,7 @@ public final class MembershipChanges implements Reconfiguration {
     private final UpgradeAgreement features;
     private final Registrar registrar;
     private final VoterSelection voterSelection;
+    private final Supplier<LinkMatrix> links;
     private final int voters;
 
     /** @param voters how many voters the coordination group may have */
@@ -66,12 +69,14 @@ public final class MembershipChanges implements Reconfiguration {
             UpgradeAgreement features,
             Registrar registrar,
             VoterSelection voterSelection,
+            Supplier<LinkMatrix> links,
             int voters) {
         this.nodeRegistry = nodeRegistry;
         this.leadershipTransfer = leadershipTransfer;
         this.features = features;
         this.registrar = registrar;
         this.voterSelection = voterSelection;
+        this.links = links;
         this.voters = voters;
     }
 
@@ -144,7 +149,7 @@ public final class MembershipChanges implements Reconfiguration {
         if (led == null) {
             return new PeerResponse.Declined("the members of " + group.name() + " are about to change");
         }
-        if (!AdmissionRules.hasVacancy(nodeRegistry.view(), led, voters)
+        if (!AdmissionRules.hasVacancy(nodeRegistry.view(), led, links.get(), voters)
                 || voterSelection.mustYield(asked.newcomer().node(), System.nanoTime() / 1_000_000)) {
             return new PeerResponse.Admission(Stage.FULL);
         }

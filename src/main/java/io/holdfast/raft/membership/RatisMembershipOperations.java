@@ -61,10 +61,11 @@ record RatisMembershipOperations(
         var here = group.division();
         var local = here != null && group.isMember() ? NodeRegistry.peers(here) : null;
         if (group.leads()) {
-            return new KnownMembers(local, local);
+            return new KnownMembers(local, local, setup.node().id());
         }
         var hint = leaderHints.of(group.name());
-        return new KnownMembers(local, hint == null ? null : hint.peers());
+        var leader = leaderHints.leader(group.name());
+        return new KnownMembers(local, hint == null ? null : hint.peers(), leader == null ? null : leader.node());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.holdfast.raft.plan;
 import io.holdfast.nodes.NodeRecord.Status;
 import io.holdfast.raft.group.RegistryView;
 import io.holdfast.raft.peer.PeerDirectory;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,13 +21,19 @@ public final class AdmissionRules {
     }
 
     /**
-     * Whether the coordination group accepts another voter. A leaving voter that the majority depends on gets its
-     * successor first; otherwise it could never leave.
+     * Whether the coordination group accepts another voter. A leaving voter that the connected majority depends on gets
+     * its successor first; otherwise it could never leave.
      */
-    public static boolean hasVacancy(RegistryView registry, LedGroup coordination, int voters) {
+    public static boolean hasVacancy(RegistryView registry, LedGroup coordination, LinkMatrix links, int voters) {
+        var staying = coordination.nodes().stream()
+                .filter(node -> !registry.isLeaving(node))
+                .toList();
+        var nextLeaders = staying.contains(coordination.leader()) ? List.of(coordination.leader()) : staying;
+        boolean isConnected = nextLeaders.stream().anyMatch(node -> links.hasMajority(node, staying));
         return coordination.members().size() < voters
                 || coordination.members().stream()
-                        .anyMatch(peer -> registry.isLeaving(peer.node()) && !coordination.hasMajorityWithout(peer));
+                        .filter(peer -> registry.isLeaving(peer.node()))
+                        .anyMatch(peer -> !isConnected || !coordination.hasMajorityWithout(peer));
     }
 
     /** Why no data group accepts the peer; null if those do that are assigned to its node. */

@@ -21,15 +21,17 @@ final class LeaderReachability {
         var candidates = candidates(view, group);
         var best = links.bestLeaders(candidates, group.nodes());
         // A leader that is best with the recently blocked links stays, or a flapping link would move it back and forth.
-        if (best.isEmpty()
-                || best.contains(leader)
+        if (best.contains(leader)
                 || view.links().recent().bestLeaders(candidates, group.nodes()).contains(leader)) {
             return Optional.empty();
         }
         boolean isServing = links.hasMajority(leader, group.nodes());
         var successors = view.leaderSelection().rankedSuccessors(group).stream()
-                .filter(peer -> candidates.contains(peer.node()) && links.hasMajority(peer.node(), group.nodes()))
-                .filter(peer -> !isServing || (!group.lags(peer) && !timers.hasDeclined(peer.node(), view.nowMillis())))
+                .filter(peer -> links.hasMajority(peer.node(), group.nodes()))
+                .filter(peer -> !isServing
+                        || (!view.links().declining().contains(peer.node())
+                                && !group.lags(peer)
+                                && !timers.hasDeclined(peer.node(), view.nowMillis())))
                 .toList();
         // Only a node that the leader reaches can succeed it, so the leadership may have to pass through another one.
         boolean needsDetour = !isServing || best.stream().noneMatch(node -> links.reaches(leader, node));

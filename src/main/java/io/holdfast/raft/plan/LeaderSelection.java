@@ -23,14 +23,18 @@ public record LeaderSelection(RegistryView registry, int dataGroups, LinkMatrix 
      * undisputed replica, the best connected one, and then the preferred leader.
      */
     List<Peer> rankedSuccessors(LedGroup group) {
-        var trusted = staying(group).stream()
-                .filter(peer -> !group.isLeader(peer) && peer.trust().permits(Duty.LEAD))
-                .toList();
+        var staying = staying(group);
+        // A blocked link may leave no path to a better leader but through a member that does not stay.
+        var trusted = (links.blocked().isEmpty() ? staying : group.members())
+                .stream()
+                        .filter(peer -> !group.isLeader(peer) && peer.trust().permits(Duty.LEAD))
+                        .toList();
         var nodes = trusted.stream().map(Peer::node).toList();
         var members = group.nodes();
         var preferred = preferred(group.number(), nodes);
         var bestConnected = links.bestLeaders(nodes, members);
         var readiness = Comparator.<Peer, Boolean>comparing(peer -> links.hasMajority(peer.node(), members))
+                .thenComparing(staying::contains)
                 .thenComparingLong(peer -> Math.min(peer.matchIndex(), group.commitIndex()))
                 .thenComparing(peer -> peer.trust().permits(Duty.COUNT))
                 .thenComparing(peer -> bestConnected.contains(peer.node()))

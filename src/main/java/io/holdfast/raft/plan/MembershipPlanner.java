@@ -13,7 +13,7 @@ public final class MembershipPlanner {
         return LeaderReachability.next(view, group, timers)
                 .or(() -> NodeRemoval.next(view, group))
                 .or(() -> group.isCoordination()
-                        ? NodeReplacement.next(view, group, timers).or(() -> ReplicaAssigner.next(view))
+                        ? NodeReplacement.next(view, group, timers).or(() -> ReplicaAssigner.next(view, group))
                         : ReplicaMigration.next(view, group))
                 .or(() -> LeaderBalancer.next(view, timers));
     }

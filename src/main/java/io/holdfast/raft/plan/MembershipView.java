@@ -34,9 +34,12 @@ public record MembershipView(
      *
      * @param local according to this node's replica; null unless this node is a member
      * @param reported according to the group's leader, which may be this node; null if no leader is known
+     * @param leader the node that reported them; null if no leader is known
      */
     public record KnownMembers(
-            @Nullable List<String> local, @Nullable List<String> reported) {
+            @Nullable List<String> local,
+            @Nullable List<String> reported,
+            @Nullable String leader) {
 
         /** Whether a member matches, or the members are unknown. */
         boolean mayInclude(Predicate<String> peer) {
@@ -51,6 +54,26 @@ public record MembershipView(
 
     LeaderSelection leaderSelection() {
         return new LeaderSelection(registry, dataGroups.size(), links.current());
+    }
+
+    /** Whether the leader stays in contact and connected with a majority, so that the group serves without the peer. */
+    boolean canSpare(LedGroup group, LedGroup.Peer peer) {
+        var others =
+                group.members().stream().filter(other -> !other.equals(peer)).map(LedGroup.Peer::node);
+        return group.hasMajorityWithout(peer) && links.current().hasMajority(group.leader(), others.toList());
+    }
+
+    /** Whether the leader can hand over to a member that is connected with a majority. */
+    boolean hasSuccessor(LedGroup group) {
+        return leaderSelection().rankedSuccessors(group).stream()
+                .anyMatch(peer -> links.current().hasMajority(peer.node(), group.nodes()));
+    }
+
+    /** Whether the node is alive and has no blocked link, so that it can certainly join a group. */
+    boolean isUnimpaired(String node) {
+        return isAlive(node)
+                && links.current().blocked().stream()
+                        .noneMatch(link -> link.from().equals(node) || link.to().equals(node));
     }
 
     boolean isAlive(String node) {

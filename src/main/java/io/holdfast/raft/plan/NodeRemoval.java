@@ -44,11 +44,9 @@ final class NodeRemoval {
             return null;
         }
         if (group.isLeader(member)) {
-            return view.leaderSelection().successors(group).isEmpty()
-                    ? null
-                    : new Transfer(TransferReason.REMOVAL, null);
+            return view.hasSuccessor(group) ? new Transfer(TransferReason.REMOVAL, null) : null;
         }
-        return group.hasMajorityWithout(member) ? new RemovePeer(member.id(), true) : null;
+        return view.canSpare(group, member) ? new RemovePeer(member.id(), true) : null;
     }
 
     /** Of a removed node, only the recorded peer matches, because the node may have rejoined under a new peer id. */
@@ -80,6 +78,6 @@ final class NodeRemoval {
         }
         var members = group.members().stream().map(Peer::node).toList();
         return assigned.stream()
-                .anyMatch(node -> !members.contains(node) && !registry.isLeaving(node) && view.isAlive(node));
+                .anyMatch(node -> !members.contains(node) && !registry.isLeaving(node) && view.isUnimpaired(node));
     }
 }

@@ -22,19 +22,26 @@ public final class ReplicaAssigner {
 
     private ReplicaAssigner() {}
 
-    static Optional<MembershipAction> next(MembershipView view) {
+    static Optional<MembershipAction> next(MembershipView view, LedGroup coordination) {
         var registry = view.registry();
         if (view.dataGroups().isEmpty() || !needsAssignments(view)) {
             return Optional.empty();
         }
         var nodes = candidates(registry, view.settings().voters());
-        var before = settledNodes(view, nodes);
+        var before = settledNodes(view, coordination, nodes);
         if (before == null || nodes.isEmpty()) {
             return Optional.empty();
         }
         var after = target(registry, before, nodes);
+        // Balancing waits for a removal, because it could undo a substitution.
+        boolean isRemoving = registry.rows().stream().anyMatch(row -> row.standing() == NodeRecord.Status.RETIRING);
         for (int number = 0; number < after.size(); number++) {
-            if (!after.get(number).equals(registry.assignedNodes(number))) {
+            var assigned = registry.assignedNodes(number);
+            boolean isKept = isRemoving
+                    && assigned != null
+                    && assigned.size() >= registry.copies()
+                    && nodes.containsAll(assigned);
+            if (!isKept && !after.get(number).equals(assigned)) {
                 boolean isComplete = nodes.size() >= registry.copies()
                         && knowsAll(registry.rows(), registry.voters(), view::isAlive);
                 return isComplete
@@ -43,7 +50,8 @@ public final class ReplicaAssigner {
             }
         }
         return IntStream.range(0, after.size())
-                .mapToObj(number -> substitute(view, number, after.get(number), nodes))
+                .mapToObj(number ->
+                        substitute(view, number, before.get(number), usable(view, coordination, number, nodes)))
                 .flatMap(Optional::stream)
                 .findFirst();
     }
@@ -70,25 +78,43 @@ public final class ReplicaAssigner {
     }
 
     /**
+     * Tests whether a node can join the data group. It must be connected with the leader that announces the assignment,
+     * and with the one that admits it. A removed node may have returned as a spare or an edge node, which cannot.
+     */
+    private static Predicate<String> usable(
+            MembershipView view, LedGroup coordination, int number, List<String> candidates) {
+        var links = view.links().current();
+        var leaders = List.of(
+                coordination.leader(),
+                Objects.requireNonNullElse(view.dataGroups().get(number).leader(), coordination.leader()));
+        return node -> view.isAlive(node)
+                && candidates.contains(node)
+                && leaders.stream().allMatch(leader -> links.reaches(leader, node) && links.reaches(node, leader));
+    }
+
+    /**
      * Assigns a running node in place of a failed one, if a leaving member could otherwise not be removed: because the
      * majority depends on it, or because no assigned node can take over as the leader.
      */
     private static Optional<MembershipAction> substitute(
-            MembershipView view, int number, List<String> assigned, List<String> candidates) {
+            MembershipView view, int number, List<String> assigned, Predicate<String> isUsable) {
         var peers = reportedPeers(view, number);
         var members = peers.stream().map(PeerDirectory::nodeOf).toList();
-        boolean lacksMajority = !hasStayingMajority(view, peers);
+        boolean hasSuccessor = assigned.stream().anyMatch(isUsable);
         if (members.stream().noneMatch(view.registry()::isLeaving)
-                || (!lacksMajority && assigned.stream().anyMatch(view::isAlive))) {
+                || (hasSuccessor && hasStayingMajority(view, peers, isUsable))) {
             return Optional.empty();
         }
-        // A failed member keeps its replica if a failed node without one can be dropped instead.
-        var failed = assigned.stream().filter(node -> !view.isAlive(node)).min(Comparator.comparing(members::contains));
+        // An unusable node is dropped before one with a blocked link, and a node without a replica before a member.
+        var failed = assigned.stream()
+                .filter(node -> !isUsable.test(node) || !view.isUnimpaired(node))
+                .min(Comparator.comparing(isUsable::test).thenComparing(members::contains));
+        // Only a new member restores the majority, but any can be the successor.
         var running = view.registry().rows().stream()
-                .filter(row -> !lacksMajority || !peers.contains(row.peer()))
-                .map(NodeRecord::node)
-                .filter(node -> view.isAlive(node) && candidates.contains(node) && !assigned.contains(node))
-                .findFirst();
+                .filter(row -> isUsable.test(row.node()) && !assigned.contains(row.node()))
+                .filter(row -> !hasSuccessor || !peers.contains(row.peer()))
+                .min(Comparator.comparing(row -> peers.contains(row.peer())))
+                .map(NodeRecord::node);
         if (failed.isEmpty() || running.isEmpty()) {
             return Optional.empty();
         }
@@ -97,16 +123,22 @@ public final class ReplicaAssigner {
         return Optional.of(new UpdateRegistry(new Allot(number, nodes)));
     }
 
-    /** Whether most of the peers that are not leaving are alive. The previous peer of a replaced disk is not. */
-    private static boolean hasStayingMajority(MembershipView view, List<String> peers) {
+    /**
+     * Whether most of the peers that are not leaving are usable, and one of them could lead. The previous peer of a
+     * replaced disk does not count.
+     */
+    private static boolean hasStayingMajority(MembershipView view, List<String> peers, Predicate<String> isUsable) {
         var staying = peers.stream()
-                .filter(peer -> !view.registry().isLeaving(PeerDirectory.nodeOf(peer)))
+                .map(PeerDirectory::nodeOf)
+                .filter(node -> !view.registry().isLeaving(node))
                 .toList();
-        long running = staying.stream()
+        long running = peers.stream()
                 .filter(view.registry().dataPeers()::contains)
-                .filter(peer -> view.isAlive(PeerDirectory.nodeOf(peer)))
+                .map(PeerDirectory::nodeOf)
+                .filter(isUsable)
                 .count();
-        return 2 * running > staying.size();
+        return 2 * running > staying.size()
+                && staying.stream().anyMatch(node -> view.links().current().hasMajority(node, staying));
     }
 
     /** The group's peers according to its leader; empty if no leader is known. */
@@ -115,9 +147,8 @@ public final class ReplicaAssigner {
     }
 
     /** The nodes of each data group; null while a group is moving, or its nodes are unknown. */
-    private static @Nullable List<List<String>> settledNodes(MembershipView view, List<String> candidates) {
-        // An assigned node that was removed may have returned as a spare or an edge node, which no group admits.
-        Predicate<String> canJoin = node -> view.isAlive(node) && candidates.contains(node);
+    private static @Nullable List<List<String>> settledNodes(
+            MembershipView view, LedGroup coordination, List<String> candidates) {
         var nodes = new ArrayList<List<String>>();
         for (int number = 0; number < view.dataGroups().size(); number++) {
             var reported = view.dataGroups().get(number).reported();
@@ -125,10 +156,16 @@ public final class ReplicaAssigner {
                     ? null
                     : reported.stream().map(PeerDirectory::nodeOf).toList();
             var assigned = view.registry().assignedNodes(number);
-            // A group without a leader cannot move, and the others need not wait for it.
+            // A group without a leader cannot move, and a blocked link can keep one from dropping its former member.
+            // The others wait for neither.
             boolean isMoving = members != null
                     && assigned != null
-                    && isMoving(members, assigned, view.registry()::isLeaving, canJoin);
+                    && (!members.containsAll(assigned) || assigned.stream().allMatch(view::isUnimpaired))
+                    && isMoving(
+                            members,
+                            assigned,
+                            view.registry()::isLeaving,
+                            usable(view, coordination, number, candidates));
             var current = assigned == null ? members : assigned;
             if (current == null || isMoving) {
                 return null;

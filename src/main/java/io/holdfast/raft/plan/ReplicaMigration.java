@@ -28,10 +28,12 @@ final class ReplicaMigration {
             return Optional.empty();
         }
         if (surplus.stream().allMatch(group::isLeader)) {
-            return Optional.of(new Transfer(TransferReason.MIGRATION, null));
+            return view.hasSuccessor(group)
+                    ? Optional.of(new Transfer(TransferReason.MIGRATION, null))
+                    : Optional.empty();
         }
         return surplus.stream()
-                .filter(peer -> !group.isLeader(peer) && group.hasMajorityWithout(peer))
+                .filter(peer -> !group.isLeader(peer) && view.canSpare(group, peer))
                 .findFirst()
                 .map(peer -> new RemovePeer(peer.id(), false));
     }

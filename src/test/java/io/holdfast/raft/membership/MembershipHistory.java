@@ -36,37 +36,41 @@ final class MembershipHistory {
 
     private final MembershipModel model;
     private final PlantedMistake mistake;
+    private final boolean blocksLinks;
     private final Map<Host, Participant> participants = new HashMap<>();
     private final List<Runnable> pending = new ArrayList<>();
 
-    private MembershipHistory(long seed, PlantedMistake mistake) {
+    private MembershipHistory(long seed, PlantedMistake mistake, boolean blocksLinks) {
+        this.blocksLinks = blocksLinks;
         this.model = new MembershipModel(seed);
         this.mistake = mistake;
     }
 
     /** Returns the final state, or throws an {@link AssertionError} that starts with the violated property. */
     static MembershipModel run(long seed, PlantedMistake mistake) {
-        var history = new MembershipHistory(seed, mistake);
+        var history = new MembershipHistory(seed, mistake, false);
         history.disturb(FAULTY_ROUNDS);
         history.recover();
         history.loseNode();
         return history.model;
     }
 
-    /** Like {@link #run}, but the nodes outside a random majority never return with their disks. */
-    static MembershipModel runWithPermanentFaults(long seed) {
-        var history = new MembershipHistory(seed, PlantedMistake.NONE);
+    /** Like {@link #run}, but the faults outside a random majority become permanent. */
+    static MembershipModel runWithPermanentFaults(long seed, boolean blocksLinks) {
+        var history = new MembershipHistory(seed, PlantedMistake.NONE, blocksLinks);
         history.disturb(history.model.random.nextInt(1, FAULTY_ROUNDS + 1));
-        var dead = history.keepOnlyMajority();
-        history.finishRemoval();
-        history.replace(dead);
+        new LivenessCheck(history, history.model, blocksLinks).run();
         return history.model;
     }
 
     private void disturb(int rounds) {
         for (int round = 0; round < rounds; round++) {
             tick(model.random.nextInt(1_000, 5_000));
-            injectEvent();
+            if (blocksLinks && model.oneIn(3)) {
+                changeLink();
+            } else {
+                injectEvent();
+            }
             runPending();
         }
     }
@@ -95,7 +99,17 @@ final class MembershipHistory {
         model.elect(group);
     }
 
-    private void restart(Host host) {
+    private void changeLink() {
+        var host = model.pick(model.hosts);
+        if (model.oneIn(3)) {
+            model.note("heal", host.peer);
+            model.links.heal(link -> link.from() == host || link.to() == host);
+        } else {
+            model.block(host, model.pick(model.hosts));
+        }
+    }
+
+    void restart(Host host) {
         model.note("restart", host.peer);
         host.isUp = true;
         participants.remove(host);
@@ -138,113 +152,12 @@ final class MembershipHistory {
         }
     }
 
-    /** Ends the faults inside a random majority of every group, and returns the other nodes, which are dead. */
-    private List<Host> keepOnlyMajority() {
-        model.note("faults end in a majority");
-        model.hasFaults = false;
-        model.groups.forEach(group -> group.doubted.clear());
-        var candidates = new ArrayList<>(model.hosts);
-        Collections.shuffle(candidates, model.random);
-        var dead = new ArrayList<Host>();
-        for (var host : candidates) {
-            dead.add(host);
-            if ((host.isUp && model.oneIn(2)) || !model.groups.stream().allMatch(group -> isMinority(dead, group))) {
-                dead.remove(host);
-            }
-        }
-        candidates.stream().filter(host -> !host.isUp && !dead.contains(host)).forEach(this::restart);
-        dead.forEach(model::crash);
-        if (model.oneIn(2) && model.coordination.members.size() > 1) {
-            model.apply(new Retire(model.pick(model.hosts).name, Cause.REQUESTED));
-        }
-        return dead;
-    }
-
-    private static boolean isMinority(List<Host> hosts, Group group) {
-        return 2 * group.members.stream().filter(hosts::contains).count() < group.members.size();
-    }
-
-    /**
-     * A removal needs no operator, unless it would cost a group its majority and no other node can join that group. A
-     * spare cannot stand in for a data node.
-     */
-    private void finishRemoval() {
-        await("a removal does not finish", () -> !model.isRemoving() || lacksNode());
-    }
-
-    private boolean lacksNode() {
-        var usable = model.hosts.stream()
-                .filter(host -> host.isUp && host.location.role() != NodeRole.EDGE)
-                .filter(host -> model.isActive(host) || !model.isRegistered(host))
-                .filter(host -> !isSpare(host) || !hasDataNodes() || dependsOnLeavingMember(model.coordination))
-                .toList();
-        return model.groups.stream()
-                .anyMatch(group -> group.members.containsAll(usable) && dependsOnLeavingMember(group));
-    }
-
-    private boolean isSpare(Host host) {
-        return host.location.role() == NodeRole.AUTO && !model.coordination.members.contains(host);
-    }
-
-    private boolean hasDataNodes() {
-        return model.hosts.stream().anyMatch(host -> host.location.role() == NodeRole.DATA);
-    }
-
-    private boolean dependsOnLeavingMember(Group group) {
-        var registry = model.registry();
-        return group.members.stream()
-                .anyMatch(host -> registry.isLeaving(host.name) && !group.hasMajorityWithout(host));
-    }
-
-    /** Each dead node is removed, is replaced by a new node, or rejoins with an empty disk. */
-    private void replace(List<Host> dead) {
-        var unwanted = new ArrayList<Host>();
-        for (var host : dead) {
-            switch (model.random.nextInt(3)) {
-                case 0 -> model.replaceDisk(host);
-                case 1 -> {
-                    model.addNode(model.pick(List.of(NodeRole.AUTO, NodeRole.DATA)));
-                    unwanted.add(host);
-                }
-                default -> unwanted.add(host);
-            }
-            if (model.oneIn(2)) {
-                finishRemoval();
-            }
-        }
-        finishRemoval();
-        if (model.isRemoving()) {
-            model.addNode(hasDataNodes() ? NodeRole.DATA : NodeRole.AUTO);
-        }
-        await("a removal does not finish", () -> !model.isRemoving());
-        for (var host : unwanted) {
-            if (model.isActive(host) && !isReplacedUnattended(host)) {
-                model.apply(new Retire(host.name, Cause.REQUESTED));
-            }
-            await("a dead node stays", () -> !model.isActive(host) && !model.isRemoving());
-        }
-        model.addNode();
-        converge();
-    }
-
-    private boolean isReplacedUnattended(Host dead) {
-        var voters = model.coordination.members;
-        return model.settings.replaceAfterMillis() > 0
-                && !model.hasLabels
-                && voters.contains(dead)
-                && model.hosts.stream()
-                        .anyMatch(host -> host.isUp
-                                && model.isActive(host)
-                                && host.location.role() != NodeRole.EDGE
-                                && !voters.contains(host));
-    }
-
-    private void converge() {
+    void converge() {
         await("no convergence", this::isConverged);
     }
 
     /** Runs until the goal is reached and actions have ceased. */
-    private void await(String violation, BooleanSupplier goal) {
+    void await(String violation, BooleanSupplier goal) {
         int quietRounds = 0;
         for (int round = 0; quietRounds < 2 || !goal.getAsBoolean(); round++) {
             model.require(round < RECOVERY_ROUNDS_MAX, violation);
@@ -305,10 +218,13 @@ final class MembershipHistory {
         var members = new ArrayList<KnownMembers>();
         for (var group : model.dataGroups) {
             var peers = group.peers();
-            members.add(new KnownMembers(peers, group.leader == null ? null : peers));
+            members.add(
+                    group.leader == null
+                            ? new KnownMembers(peers, null, null)
+                            : new KnownMembers(peers, peers, group.leader.name));
         }
         return new MembershipView(
-                model.settings, model.registry(), members, states, Reachability.UNRESTRICTED, model.nowMillis);
+                model.settings, model.registry(), members, states, model.links.reachability(), model.nowMillis);
     }
 
     /** Runs the executors' tasks in a random order, and delays some of them until a later round. */

@@ -11,6 +11,7 @@ import io.holdfast.nodes.NodeRecord.Status;
 import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.group.RegistryView;
 import io.holdfast.raft.group.ReplicationWatchdog;
+import io.holdfast.raft.membership.SimulatedLinks.Link;
 import io.holdfast.raft.plan.AdmissionRules;
 import io.holdfast.raft.plan.LedGroup;
 import io.holdfast.raft.plan.LedGroup.Peer;
@@ -70,21 +71,6 @@ final class MembershipModel {
             return host.isUp && trustOf(host).permits(Duty.LEAD);
         }
 
-        boolean hasMajority() {
-            int up = 0;
-            for (var member : members) {
-                up += member.isUp ? 1 : 0;
-            }
-            return 2 * up > members.size();
-        }
-
-        boolean hasMajorityWithout(Host removed) {
-            long up = members.stream()
-                    .filter(host -> host != removed && host.isUp)
-                    .count();
-            return 2 * up > members.size() - 1;
-        }
-
         Host member(String peer) {
             return members.get(peers().indexOf(peer));
         }
@@ -112,6 +98,7 @@ final class MembershipModel {
     final Group coordination = new Group(LedGroup.COORDINATION);
     final List<Group> groups = new ArrayList<>(List.of(coordination));
     final List<Group> dataGroups = new ArrayList<>();
+    final SimulatedLinks links = new SimulatedLinks();
     long nowMillis;
     boolean hasFaults = true;
     int actions;
@@ -237,17 +224,58 @@ final class MembershipModel {
         }
     }
 
+    /** Blocks a link, and lets the leaders notice. */
+    void block(Host from, Host to) {
+        if (from != to) {
+            var link = new Link(from, to);
+            note("block", link.toString());
+            links.block(link, nowMillis);
+            to.firstDownMillis = Math.min(to.firstDownMillis, nowMillis);
+            nowMillis += ReplicationWatchdog.CONTACT_MILLIS_MAX;
+            groups.forEach(this::elect);
+        }
+    }
+
+    /** Whether the node can connect to a majority of these members. */
+    boolean reachesMajority(Host host, List<Host> members) {
+        int reached = 0;
+        for (var member : members) {
+            reached += links.reaches(host, member) ? 1 : 0;
+        }
+        return 2 * reached > members.size();
+    }
+
+    boolean canLead(Group group, Host host) {
+        return group.mayLead(host) && reachesMajority(host, group.members);
+    }
+
+    /** A voter needs the leader's appends to learn of changes to the registry; any other node asks a voter. */
+    boolean followsRegistry(Host host) {
+        var leader = coordination.leader;
+        return leader == null
+                || (coordination.members.contains(host) ? links.reaches(leader, host) : canReadRegistry(host));
+    }
+
+    /** Whether the node can read the registry linearizably. */
+    boolean canReadRegistry(Host host) {
+        var leader = coordination.leader;
+        var voters = coordination.members.contains(host) ? List.of(host) : coordination.members;
+        return leader != null
+                && voters.stream().anyMatch(voter -> links.reaches(host, voter) && links.areConnected(voter, leader));
+    }
+
     /** Lets time pass, during which groups elect leaders and admit nodes, and members catch up. */
     void advance(long millis) {
         nowMillis += millis;
+        links.advance(hosts, millis);
         for (var group : groups) {
             elect(group);
             if (group.leader == null || isDisturbed()) {
                 continue;
             }
-            group.lagging.removeIf(host -> host.isUp);
+            group.lagging.removeIf(host -> links.reaches(group.leader, host));
             for (var host : hosts) {
-                if (host.isUp && !group.members.contains(host)) {
+                if (!group.members.contains(host) && links.areConnected(host, group.leader)) {
                     requestAdmission(group, host);
                 }
             }
@@ -255,11 +283,12 @@ final class MembershipModel {
     }
 
     void elect(Group group) {
-        if (!group.hasMajority()) {
-            group.leader = null;
-        } else if (group.leader == null || !group.mayLead(group.leader)) {
-            var candidates = group.members.stream().filter(group::mayLead).toList();
-            lead(group, candidates.isEmpty() ? null : pick(candidates));
+        if (group.leader == null || !canLead(group, group.leader)) {
+            var candidates =
+                    group.members.stream().filter(host -> canLead(group, host)).toList();
+            if (group.leader != null || !candidates.isEmpty()) {
+                lead(group, candidates.isEmpty() ? null : pick(candidates));
+            }
         }
     }
 
@@ -275,7 +304,9 @@ final class MembershipModel {
         var registry = registry();
         boolean asks = group == coordination
                 ? isActive(host) || !isRegistered(host)
-                : registry.dataPeers().contains(host.peer) && registry.isAssigned(group.number, host.name);
+                : followsRegistry(host)
+                        && registry.dataPeers().contains(host.peer)
+                        && registry.isAssigned(group.number, host.name);
         if (!asks) {
             return;
         }
@@ -300,7 +331,8 @@ final class MembershipModel {
         return group == coordination
                 ? host.location.role() != NodeRole.EDGE
                         && AdmissionRules.registrationRefusal(registry, host.name) == null
-                        && AdmissionRules.hasVacancy(registry, viewOf(group), settings.voters())
+                        && AdmissionRules.hasVacancy(
+                                registry, viewOf(group), links.reachability().current(), settings.voters())
                 : AdmissionRules.replicaRefusal(registry, host.peer) == null;
     }
 
@@ -308,14 +340,13 @@ final class MembershipModel {
     LedGroup viewOf(Group group) {
         var peers = new ArrayList<Peer>();
         for (var host : group.members) {
-            boolean hasResponded = host.isUp || host.downSinceMillis > group.electedMillis;
-            long heardMillis = Math.max(host.downSinceMillis, group.electedMillis - ELECTION_TIMEOUT_MILLIS);
+            long responseMillis =
+                    links.reaches(group.leader, host) ? nowMillis : links.lastResponseMillis(group.leader, host);
+            boolean hasResponded = responseMillis == nowMillis || responseMillis > group.electedMillis;
+            long heardMillis = Math.max(responseMillis, group.electedMillis - ELECTION_TIMEOUT_MILLIS);
             long matchIndex = group.lagging.contains(host) ? 0 : COMMIT_INDEX;
-            peers.add(new Peer(
-                    host.peer,
-                    host.isUp ? 0 : nowMillis - heardMillis,
-                    hasResponded ? matchIndex : -1,
-                    group.trustOf(host)));
+            peers.add(
+                    new Peer(host.peer, nowMillis - heardMillis, hasResponded ? matchIndex : -1, group.trustOf(host)));
         }
         return new LedGroup(group.number, group.leader.name, COMMIT_INDEX, peers, List.of());
     }
@@ -335,6 +366,6 @@ final class MembershipModel {
     @Override
     public String toString() {
         return trace.stream().map(Arrays::toString).collect(Collectors.joining("\n")) + "\n" + settings + " replicas="
-                + replicas + " " + groups;
+                + replicas + " " + groups + " " + links;
     }
 }

@@ -1,6 +1,7 @@
 package io.holdfast.raft.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -21,8 +22,10 @@ class MembershipSimulationTest {
 
     /** The included seeds need a substitute for a failed node, in rare circumstances. */
     private static final Seeds LIVENESS_SEEDS =
-            Seeds.count(5_000).including(5025, 14189).soak(200_000);
+            Seeds.count(5_000).including(589, 5025, 14189).soak(200_000);
 
+    private static final Seeds LINK_SEEDS =
+            Seeds.count(500).including(983, 1177, 1404, 1691, 2537, 3149, 3248, 3427, 3456);
     private static final Logger EXECUTOR_LOG = (Logger) LoggerFactory.getLogger(MembershipExecutor.class);
 
     @BeforeAll
@@ -42,7 +45,18 @@ class MembershipSimulationTest {
 
     @Test
     void removalsFinishAndDeadNodesAreReplacedIfFaultsOutsideAMajorityArePermanent() {
-        LIVENESS_SEEDS.forEach(MembershipHistory::runWithPermanentFaults);
+        LIVENESS_SEEDS.forEach(seed -> MembershipHistory.runWithPermanentFaults(seed, false));
+    }
+
+    /** The seeds are fixed, because a few others reach the limits that membership-decisions.md lists. */
+    @Test
+    void leadersSettleAndMembershipChangesFinishIfLinksOutsideAMajorityStayBlocked() {
+        LINK_SEEDS
+                .arguments()
+                .limit(LINK_SEEDS.inEveryTier().count())
+                .forEach(seed -> assertThatCode(() -> MembershipHistory.runWithPermanentFaults(seed.getPayload(), true))
+                        .as(seed.getName())
+                        .doesNotThrowAnyException());
     }
 
     @Test

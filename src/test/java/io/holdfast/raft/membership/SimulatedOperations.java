@@ -1,5 +1,6 @@
 package io.holdfast.raft.membership;
 
+import io.holdfast.cluster.PeerState;
 import io.holdfast.cluster.TrustLevel;
 import io.holdfast.nodes.NodeCommand;
 import io.holdfast.nodes.NodeCommand.Allot;
@@ -17,9 +18,10 @@ import io.holdfast.raft.plan.MembershipAction.RemovePeer;
 import io.holdfast.raft.plan.MembershipAction.Transfer;
 import io.holdfast.raft.plan.MembershipView;
 import io.holdfast.raft.plan.MembershipView.KnownMembers;
-import io.holdfast.raft.plan.Reachability;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -44,7 +46,7 @@ final class SimulatedOperations implements MembershipOperations {
     /** Delivers the current registry, hints and pings, unless this node is cut off from them for some rounds. */
     void offer(MembershipView current) {
         if (--staleRounds < 0 || !model.hasFaults) {
-            known = current;
+            known = model.followsRegistry(self) ? current : current.with(known.registry());
             staleRounds = model.isDisturbed() ? model.random.nextInt(1, 7) : 0;
         }
     }
@@ -56,17 +58,31 @@ final class SimulatedOperations implements MembershipOperations {
                 : model.settings;
         var members = new ArrayList<>(known.dataGroups());
         for (var group : model.dataGroups) {
-            if (group.leader == self) {
-                var peers = group.peers();
-                members.set(group.number, new KnownMembers(peers, peers));
-            } else if (!group.members.contains(self)) {
-                members.set(
-                        group.number,
-                        new KnownMembers(null, members.get(group.number).reported()));
+            var heard = members.get(group.number);
+            boolean isCutOff = group.leader != null && !model.links.reaches(self, group.leader);
+            members.set(
+                    group.number,
+                    group.leader == self
+                            ? new KnownMembers(group.peers(), group.peers(), self.name)
+                            : new KnownMembers(
+                                    group.members.contains(self) ? heard.local() : null,
+                                    isCutOff ? null : heard.reported(),
+                                    isCutOff ? null : heard.leader()));
+        }
+        return new MembershipView(settings, known.registry(), members, states(), known.links(), model.nowMillis);
+    }
+
+    /** A running node that this one cannot connect to does not answer its pings. */
+    private Map<String, PeerState> states() {
+        var states = new HashMap<>(known.states());
+        for (var host : model.hosts) {
+            if (host.isUp && !model.links.reaches(self, host)) {
+                long silentMillis = model.nowMillis - model.links.lastResponseMillis(self, host);
+                states.put(
+                        host.name, silentMillis < FailureDetector.FAILED_MILLIS ? PeerState.SUSPECT : PeerState.FAILED);
             }
         }
-        return new MembershipView(
-                settings, known.registry(), members, known.states(), Reachability.UNRESTRICTED, model.nowMillis);
+        return states;
     }
 
     @Override
@@ -97,7 +113,7 @@ final class SimulatedOperations implements MembershipOperations {
 
     @Override
     public RegistryView readRegistry() {
-        if (model.coordination.leader == null) {
+        if (!model.canReadRegistry(self)) {
             throw FAILURE;
         }
         return mistake == PlantedMistake.REGISTRY_READ_IS_STALE ? known.registry() : model.registry();
@@ -121,13 +137,14 @@ final class SimulatedOperations implements MembershipOperations {
 
     private void checkRemoval(Group group, Host host) {
         model.require(host != self, "removal of the leader");
-        model.require(group.hasMajority(), "removal without a majority");
+        model.require(model.reachesMajority(self, group.members), "removal without a majority");
         if (model.isActive(host)) {
             var assigned = model.registry().assignedNodes(group.number);
             model.require(assigned != null && !assigned.contains(host.name), "removal of a member that should stay");
             var intact = group.members.stream()
-                    .filter(member ->
-                            member.isUp && !group.lagging.contains(member) && !group.doubted.containsKey(member))
+                    .filter(member -> model.links.reaches(self, member)
+                            && !group.lagging.contains(member)
+                            && !group.doubted.containsKey(member))
                     .map(member -> member.name)
                     .toList();
             model.require(intact.containsAll(assigned), "migration before the assigned replicas are intact");
@@ -142,12 +159,14 @@ final class SimulatedOperations implements MembershipOperations {
         }
         var group = model.group(number);
         var eligible = new LeaderSelection(
-                        known.registry(), model.dataGroups.size(), Reachability.UNRESTRICTED.current())
+                        known.registry(), model.dataGroups.size(), known.links().current())
                 .successors(led);
+        boolean mayDetour = !known.links().current().blocked().isEmpty();
         for (var peer : eligible) {
             var host = group.member(peer);
-            model.require(group.mayLead(host), "distrusted or unreachable successor");
-            model.require(!known.registry().isLeaving(host.name), "leaving successor");
+            model.require(
+                    group.mayLead(host) && model.links.reaches(self, host), "distrusted or unreachable successor");
+            model.require(mayDetour || !known.registry().isLeaving(host.name), "leaving successor");
         }
         var successor = eligible.stream().filter(transfer::accepts).findFirst();
         if (successor.isEmpty()) {
@@ -158,6 +177,9 @@ final class SimulatedOperations implements MembershipOperations {
         }
         model.actions++;
         model.note(transfer);
+        if (!model.canLead(group, group.member(successor.get()))) {
+            return Outcome.FAILED;
+        }
         model.lead(group, group.member(successor.get()));
         return Outcome.TRANSFERRED;
     }
@@ -182,7 +204,8 @@ final class SimulatedOperations implements MembershipOperations {
                 .orElseThrow();
         long grace = model.settings.replaceAfterMillis();
         boolean isOverdue = model.coordination.members.contains(host)
-                ? !host.isUp && host.downSinceMillis <= model.nowMillis - grace
+                ? !model.links.reaches(self, host)
+                        && model.links.lastResponseMillis(self, host) <= model.nowMillis - grace
                 : host.firstDownMillis <= model.nowMillis - grace;
         model.require(grace > 0 && isOverdue && registry.roleOf(node) != NodeRole.EDGE, "premature replacement");
     }

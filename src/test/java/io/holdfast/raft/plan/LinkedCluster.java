@@ -102,7 +102,7 @@ final class LinkedCluster {
         return new MembershipView(
                 new MembershipView.Settings(nodes.size(), 0),
                 new RegistryView(List.of(), List.of(), Topology.EMPTY, nodes, nodes.size()),
-                Collections.nCopies(DATA_GROUPS, new KnownMembers(nodes, nodes)),
+                Collections.nCopies(DATA_GROUPS, new KnownMembers(nodes, nodes, node)),
                 states,
                 reachability.get(node),
                 nowMillis);
