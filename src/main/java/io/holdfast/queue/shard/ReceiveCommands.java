@@ -1,6 +1,7 @@
 package io.holdfast.queue.shard;
 
 import static io.holdfast.core.FeatureBound.REVISED_RULES;
+import static io.holdfast.core.FeatureBound.SCHEDULE_RUNS;
 
 import io.holdfast.queue.MessageLease;
 import io.holdfast.queue.QueueCommand.Receive;
@@ -158,6 +159,10 @@ final class ReceiveCommands {
         state.paging.bringFront();
         int row = isWanted() ? readyList.first() : MessageSlab.NONE;
         while (row != MessageSlab.NONE && isSetAside(row)) {
+            // Otherwise the next message could be paged out, and replicas with different pages would diverge.
+            if (state.follows(SCHEDULE_RUNS)) {
+                state.paging.bringFront();
+            }
             row = readyList.first();
         }
         return full ? MessageSlab.NONE : row;

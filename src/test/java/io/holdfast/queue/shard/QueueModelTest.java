@@ -71,7 +71,8 @@ class QueueModelTest {
     @Test
     void scheduleThatSkipsOverlapsNeverRunsTwiceAtOnce() {
         var holds = new AtomicLong();
-        Seeds.count(40).thorough(400).soak(200_000).forEach(seed -> {
+        // Seed 73 holds a message whose successor is paged out.
+        Seeds.count(40).including(73).thorough(400).soak(200_000).forEach(seed -> {
             var random = new SeededRandom(seed);
             var paging = seed % 2 == 0 ? BacklogPaging.Size.USUAL : new BacklogPaging.Size(0, 1);
             var drawn = new ArrayList<>(GroupMoves.draw(random, MOVES));
