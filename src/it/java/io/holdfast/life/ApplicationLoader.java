@@ -1,34 +1,16 @@
 package io.holdfast.life;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.holdfast.fixture.ClientSources;
 import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Path;
-import javax.tools.ToolProvider;
 
-/** Compiles {@code src/it-client} with the sources of the Java client, on which the server's build does not depend. */
+/** Compiles the {@link Application} once, and creates its instances. */
 final class ApplicationLoader {
 
     private final Class<? extends Application> type;
 
     ApplicationLoader(Path classes) throws IOException, ClassNotFoundException {
-        int exitCode = ToolProvider.getSystemJavaCompiler()
-                .run(
-                        null,
-                        null,
-                        null,
-                        "-proc:none",
-                        "-d",
-                        classes.toString(),
-                        "--source-path=clients/java/holdfast-client/src/main/java",
-                        "src/it-client/java/io/holdfast/life/JavaApplication.java");
-        assertThat(exitCode).as("the exit code of javac").isZero();
-        type = new URLClassLoader(
-                        new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())
-                .loadClass("io.holdfast.life.JavaApplication")
-                .asSubclass(Application.class);
+        type = ClientSources.load("io.holdfast.life.JavaApplication", classes).asSubclass(Application.class);
     }
 
     Application connect(Application.Connection connection, Application.Audits audits) {

@@ -61,6 +61,11 @@ public final class HttpApi implements AutoCloseable {
         return mutate("POST", node, path, JSON.writeValueAsString(body), key, "If-Fence", fence);
     }
 
+    /** Posts as a reverse proxy does, so that a follower forwards the request instead of redirecting it. */
+    Reply postAsProxy(String node, String path, Map<String, ?> body, String key) {
+        return mutate("POST", node, path, JSON.writeValueAsString(body), key, "X-Forwarded-For", "127.0.0.1");
+    }
+
     public Reply put(String node, String path, Map<String, ?> body, String key) {
         return mutate("PUT", node, path, JSON.writeValueAsString(body), key);
     }

@@ -28,6 +28,7 @@ final class Node {
     private volatile int peerPort = Ports.free();
     private volatile @Nullable NodeRun run;
     private volatile Duration clockOffset = Duration.ZERO;
+    private List<String> wrapper = List.of();
     private boolean paused;
     private long logStart;
 
@@ -58,9 +59,14 @@ final class Node {
         return directory.resolve("data");
     }
 
+    /** Sets the command that executes the JVM of later runs, such as {@code nsenter}. */
+    synchronized void wrapProcess(List<String> command) {
+        wrapper = command;
+    }
+
     synchronized void startProcess(PackagedJar jar, Map<String, String> properties, Map<String, String> environment) {
         try {
-            run = ProcessRun.start(jar, arguments(properties), environment, prepareStart());
+            run = ProcessRun.start(wrapper, jar, arguments(properties), environment, prepareStart());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start " + name, e);
         }

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -31,6 +32,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -54,6 +56,7 @@ public final class ProcessCluster implements AutoCloseable {
     private final Path directory;
     private final Map<String, Node> nodes = new ConcurrentSkipListMap<>();
     private final Map<String, Relay> relays = new ConcurrentSkipListMap<>();
+    private final List<Node> claimants = new CopyOnWriteArrayList<>();
     private final Set<String> joined = new ConcurrentSkipListSet<>();
     private final Map<String, Map<String, String>> nodeProperties = new ConcurrentSkipListMap<>();
     private final Links links = new Links();
@@ -82,6 +85,11 @@ public final class ProcessCluster implements AutoCloseable {
     /** Creates a cluster whose nodes the caller starts. They connect directly, so their links cannot be controlled. */
     public static ProcessCluster withoutRelays(ClusterPlan plan) {
         return new ProcessCluster(plan, false);
+    }
+
+    /** Creates a cluster whose nodes the caller starts, and whose links can be controlled. */
+    public static ProcessCluster withRelays(ClusterPlan plan) {
+        return new ProcessCluster(plan, true);
     }
 
     /** Starts all nodes, and waits until they are ready and have a leader. */
@@ -122,9 +130,10 @@ public final class ProcessCluster implements AutoCloseable {
         return node(node).pid();
     }
 
-    /** Gives a stopped node of a cluster without relays another peer address. */
+    /** Gives a stopped node another peer address. */
     public void changePeerPort(String node) {
         node(node).changePeerPort();
+        relays.put(node, relayTo(node(node))).close();
     }
 
     public int peerPort(String node) {
@@ -153,11 +162,40 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Starts the node with additional properties that apply only to this start. */
     public void start(String node, Map<String, String> overrides) {
+        start(node(node), properties(node(node), joined.contains(node), overrides));
+    }
+
+    private void start(Node node, Map<String, String> properties) {
         if (plan.isEmbedded()) {
-            node(node).startEmbedded(properties(node(node), overrides));
+            node.startEmbedded(properties);
         } else {
-            start(node, plan.processJar(), overrides, plan.environment());
+            node.startProcess(withNames(plan.processJar()), properties, plan.environment());
         }
+    }
+
+    private PackagedJar withNames(PackagedJar jar) {
+        return plan.usesNames() ? jar.withOption(nameService.jvmOption()) : jar;
+    }
+
+    /** Starts a new node with an empty disk, which asks to join under the name of this node. */
+    public Claimant startNamesake(String node, Map<String, String> overrides) {
+        var namesake = addClaimant(node);
+        start(namesake, properties(namesake, true, overrides));
+        return new Claimant(namesake);
+    }
+
+    /** Starts a second node with the settings of this node, other addresses, and a copy of the given data directory. */
+    public Claimant startCopy(String node, Path disk, Map<String, String> overrides) throws IOException {
+        var copy = addClaimant(node);
+        FileSystemUtils.copyRecursively(disk, copy.dataDirectory());
+        start(copy, properties(copy, joined.contains(node), overrides));
+        return new Claimant(copy);
+    }
+
+    private Node addClaimant(String name) {
+        var claimant = new Node(name, directory.resolve(name + "-claimant-" + (claimants.size() + 1)));
+        claimants.add(claimant);
+        return claimant;
     }
 
     /** Replaces an embedded node with a process until its next start, and waits until it is ready. */
@@ -176,11 +214,7 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Starts the node as a process, with additional properties and an environment that apply only to this start. */
     public void start(String node, PackagedJar jar, Map<String, String> overrides, Map<String, String> environment) {
-        node(node)
-                .startProcess(
-                        plan.usesNames() ? jar.withOption(nameService.jvmOption()) : jar,
-                        properties(node(node), overrides),
-                        environment);
+        node(node).startProcess(withNames(jar), properties(node(node), joined.contains(node), overrides), environment);
     }
 
     /** Shuts the node down gracefully, as SIGTERM does, and waits for its exit. */
@@ -257,7 +291,12 @@ public final class ProcessCluster implements AutoCloseable {
     private void add(String name) {
         var node = new Node(name, directory.resolve(name));
         nodes.put(name, node);
-        relays.put(name, new Relay(name, node.peerPort(), links, this::originOf));
+        relays.put(name, relayTo(node));
+    }
+
+    private Relay relayTo(Node node) {
+        return new Relay(
+                node.name(), node.peerPort(), links, (socket, _) -> originOf(socket.getPort(), socket.getLocalPort()));
     }
 
     // Links
@@ -271,7 +310,7 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     /** Blocks all existing and new connections from one node to the other, so that its calls hang. */
-    void cut(String from, String to) {
+    public void cut(String from, String to) {
         links.cut(link(from, to));
     }
 
@@ -281,12 +320,12 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     /** Resets all existing and new connections from one node to the other. */
-    void refuse(String from, String to) {
+    public void refuse(String from, String to) {
         links.refuse(link(from, to));
         relays.get(to).reset(from);
     }
 
-    void heal(String from, String to) {
+    public void heal(String from, String to) {
         links.heal(link(from, to));
     }
 
@@ -452,9 +491,10 @@ public final class ProcessCluster implements AutoCloseable {
 
     private void killAll() {
         nodes.values().forEach(Node::killIfRunning);
+        claimants.forEach(Node::killIfRunning);
     }
 
-    private Map<String, String> properties(Node node, Map<String, String> overrides) {
+    private Map<String, String> properties(Node node, boolean joins, Map<String, String> overrides) {
         Map<String, String> properties = new LinkedHashMap<>();
         properties.put("server.address", "127.0.0.1");
         properties.put("server.port", Integer.toString(node.httpPort()));
@@ -462,7 +502,7 @@ public final class ProcessCluster implements AutoCloseable {
         properties.put("holdfast.node.data-dir", node.dataDirectory().toString());
         properties.put("holdfast.node.peer-host", "127.0.0.1");
         properties.put("holdfast.node.peer-port", Integer.toString(node.peerPort()));
-        if (joined.contains(node.name())) {
+        if (joins) {
             properties.put("holdfast.cluster.members", entry(node));
             properties.put(
                     "holdfast.cluster.join",
@@ -471,7 +511,7 @@ public final class ProcessCluster implements AutoCloseable {
                             .map(this::peerAddress)
                             .collect(joining(",")));
         } else {
-            properties.put("holdfast.cluster.members", members());
+            properties.put("holdfast.cluster.members", members(node));
         }
         plan.properties().forEach((name, value) -> properties.put(name, value.replace("{node}", node.name())));
         properties.putAll(nodeProperties.getOrDefault(node.name(), Map.of()));
@@ -479,16 +519,18 @@ public final class ProcessCluster implements AutoCloseable {
         return properties;
     }
 
-    /** The member list of the founding nodes. */
-    private String members() {
+    /** The member list of the founding nodes. A claimant lists itself in place of the node whose name it has. */
+    private String members(Node self) {
         return IntStream.rangeClosed(1, plan.nodes())
-                .mapToObj(number -> entry(node("n" + number)))
+                .mapToObj(number -> "n" + number)
+                .map(name -> entry(name.equals(self.name()) ? self : node(name)))
                 .collect(joining(","));
     }
 
     private String entry(Node node) {
         var forward = plan.usesNames() ? "|http://" + NameService.hostOf(node.name()) + ":" + node.httpPort() : "";
-        return node.name() + "/" + peerAddress(node.name()) + "/" + url(node.name()) + forward;
+        var peer = claimants.contains(node) ? "127.0.0.1:" + node.peerPort() : peerAddress(node.name());
+        return node.name() + "/" + peer + "/" + plan.access().at(node.httpPort()) + forward;
     }
 
     /** The address at which its peers reach the node. */
@@ -499,12 +541,15 @@ public final class ProcessCluster implements AutoCloseable {
 
     private @Nullable String originOf(int clientPort, int relayPort) {
         Map<String, Long> pids = new LinkedHashMap<>();
-        for (var node : nodes.values()) {
+        var origins = new LinkedHashMap<>(nodes);
+        claimants.forEach(claimant -> origins.put("claimant " + claimant.peerPort(), claimant));
+        for (var origin : origins.entrySet()) {
+            var node = origin.getValue();
             if (node.connectsFrom(clientPort)) {
-                return node.name();
+                return origin.getKey();
             }
             if (node.isAlive() && !node.isEmbedded()) {
-                pids.put(node.name(), node.pid());
+                pids.put(origin.getKey(), node.pid());
             }
         }
         return Links.supported()

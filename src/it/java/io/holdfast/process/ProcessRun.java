@@ -12,10 +12,15 @@ import java.util.OptionalInt;
 /** A node that runs the packaged jar in a process of its own. */
 record ProcessRun(Process process) implements NodeRun {
 
-    /** The directory of the log becomes the working directory. */
-    static ProcessRun start(PackagedJar jar, List<String> arguments, Map<String, String> environment, Path log)
+    /**
+     * The directory of the log becomes the working directory.
+     *
+     * @param wrapper a command that executes the JVM in its own process; empty for none
+     */
+    static ProcessRun start(
+            List<String> wrapper, PackagedJar jar, List<String> arguments, Map<String, String> environment, Path log)
             throws IOException {
-        var command = new ArrayList<String>();
+        var command = new ArrayList<>(wrapper);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(jar.jvmOptions());
         command.addAll(List.of("-jar", jar.path().toString()));

@@ -1,7 +1,9 @@
 package io.holdfast.process;
 
 import io.holdfast.testing.Ports;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -15,7 +17,7 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TCP proxy in front of a node's peer port, controlled by {@link Links}. It identifies the node that opened each
+ * A TCP proxy in front of a node's port, controlled by {@link Links}. It identifies the node that opened each
  * connection, so that each direction can be controlled separately.
  */
 final class Relay implements AutoCloseable {
@@ -33,9 +35,13 @@ final class Relay implements AutoCloseable {
     /** Identifies the node that opened a connection. */
     interface Origin {
 
-        /** Empty if the origin is not a running node of the cluster. */
+        /**
+         * Returns null if the origin is not a running node of the cluster.
+         *
+         * @param consumed must receive all bytes that are read from the connection
+         */
         @Nullable
-        String of(int clientPort, int relayPort);
+        String of(Socket connection, OutputStream consumed) throws IOException;
     }
 
     private record Connection(Link link, Socket inner, Socket outer) {}
@@ -121,7 +127,8 @@ final class Relay implements AutoCloseable {
         if (links.areAllOpen()) {
             connect(outer);
         }
-        var from = origin.of(inner.getPort(), port());
+        var consumed = new ByteArrayOutputStream();
+        var from = origin.of(inner, consumed);
         var link = from == null ? null : new Link(from, target);
         if (link == null || links.isRefused(link)) {
             reset(inner);
@@ -134,6 +141,7 @@ final class Relay implements AutoCloseable {
         links.awaitHandshake(link);
         inner.setTcpNoDelay(true);
         outer.setTcpNoDelay(true);
+        consumed.writeTo(outer.getOutputStream());
         pass(new Connection(link, inner, outer));
     }
 

@@ -43,7 +43,7 @@ class RelayTest {
             var server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
             servers.put(node, server);
             accepting.put(node, Thread.ofVirtual().start(() -> echoAll(server)));
-            relays.put(node, new Relay(node, server.getLocalPort(), links, (port, _) -> originOf(port)));
+            relays.put(node, new Relay(node, server.getLocalPort(), links, (socket, _) -> originOf(socket.getPort())));
         }
     }
 
