@@ -17,6 +17,10 @@ remedy_if_missing() {
       { [ "$(id -u)" = 0 ] && is_installed mkfs.ext4 && losetup -f >/dev/null 2>&1; } ||
         echo "run as root on Linux, with loop devices and mkfs.ext4: apt install e2fsprogs"
       ;;
+    nftables)
+      unshare --net sh -c 'ip link add type bridge && ip link add type veth && nft add table ip filter' >/dev/null 2>&1 ||
+        echo "run as root on Linux, with network namespaces, ip and nft: apt install iproute2 nftables"
+      ;;
     containers) docker info >/dev/null 2>&1 || echo "start a container engine, so that 'docker info' succeeds" ;;
     upgrade) output=$(prove/build-release --check 2>&1) || echo "${output:-prove/build-release --check fails}" ;;
     kubernetes) output=$(kubernetes --check 2>&1) || echo "${output:-prove/kubernetes --check fails}" ;;
