@@ -28,6 +28,11 @@ record Action(Kind kind, List<String> arguments) {
         MOVE(":n\\d+"),
         REUSE_ADDRESS(":n\\d+"),
         BLOCK_HTTP(""),
+        BLOCK_IN(":n\\d+:n\\d+:(drop|reject)"),
+        BLOCK_OUT(":n\\d+:n\\d+:(drop|reject)"),
+        NAMESAKE(":n\\d+"),
+        START_COPY(":n\\d+"),
+        ABANDON(":n\\d+"),
         KEEP_ONLY("(:n\\d+)+"),
         USE_TOLERANCE(":\\d{1,4}"),
         ROTATE_KEY(""),
@@ -52,6 +57,10 @@ record Action(Kind kind, List<String> arguments) {
 
         Action of(Object... arguments) {
             return new Action(this, Stream.of(arguments).map(Object::toString).toList());
+        }
+
+        boolean blocksLink() {
+            return this == BLOCK_IN || this == BLOCK_OUT;
         }
 
         @Override

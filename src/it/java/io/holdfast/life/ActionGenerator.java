@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Derives actions from a seed. Any node may crash, but a disk or clock fails only while all other replicas are intact,
@@ -18,6 +19,9 @@ final class ActionGenerator {
 
     /** The actions that end with a stable cluster without faults. */
     private static final Set<Kind> SETTLING = Set.of(Kind.HEAL, Kind.ADD, Kind.REMOVE, Kind.MOVE, Kind.RESTORE);
+
+    /** The faults that last until they are repaired. */
+    private static final Set<Kind> LASTING = Set.of(Kind.KILL, Kind.PAUSE, Kind.BLOCK_IN, Kind.BLOCK_OUT);
 
     private final SplittableRandom random;
     private final ClusterModel model = new ClusterModel();
@@ -34,10 +38,103 @@ final class ActionGenerator {
     static List<Action> generate(long seed, int count) {
         var generator = new ActionGenerator(seed);
         generator.found();
-        for (int i = 0; i < count; i++) {
-            generator.append(generator.next());
-        }
+        generator.appendRandom(count);
         return generator.actions;
+    }
+
+    /**
+     * Returns up to half of {@code count} random actions, after which one node's fault becomes permanent. The others
+     * are healed, and must change the membership and replace that node without its help.
+     */
+    static List<Action> generateForLiveness(long seed, int count) {
+        var generator = new ActionGenerator(seed);
+        generator.found();
+        generator.appendRandom(generator.random.nextInt(count / 2 + 1));
+        generator.replace(generator.abandonNode());
+        return generator.actions;
+    }
+
+    private void appendRandom(int count) {
+        for (int i = 0; i < count; i++) {
+            append(next());
+        }
+    }
+
+    /** Data groups have three replicas, so only the loss of a single node is certain to leave each a majority. */
+    private String abandonNode() {
+        if (!model.released.isEmpty()
+                || model.storageNodes().size() < 3
+                || !LASTING.containsAll(model.faults.values())) {
+            heal();
+            List.copyOf(model.released).forEach(node -> append(Kind.UPGRADE.of(node)));
+            while (model.storageNodes().size() < 3) {
+                append(addStorageNode());
+            }
+        }
+        if (impairedStorageNodes().isEmpty()) {
+            heal();
+            var node = pick(model.storageNodes());
+            var fault = pick(List.of(Kind.KILL, Kind.KILL, Kind.PAUSE, Kind.BLOCK_IN, Kind.BLOCK_OUT));
+            if (fault.blocksLink()) {
+                Stream.generate(() -> blockLink(node))
+                        .limit(random.nextInt(1, 4))
+                        .toList()
+                        .forEach(this::append);
+            } else {
+                append(fault.of(node));
+            }
+        }
+        var abandoned = pick(impairedStorageNodes());
+        append(Kind.ABANDON.of(abandoned));
+        heal();
+        return abandoned;
+    }
+
+    private void heal() {
+        if (!model.abandoned.containsAll(model.faults.keySet()) || model.issuerStopped || model.redisStopped) {
+            append(Kind.HEAL.of());
+        }
+    }
+
+    /** Adds a node, removes a working one, and then replaces the abandoned one, as far as the cluster has room. */
+    private void replace(String abandoned) {
+        int size = model.storageNodes().size();
+        var newcomer = model.nextName();
+        if (hasRoom()) {
+            append(addStorageNode());
+        }
+        // A removal must leave three voters, and a reachable majority of them.
+        var storage = model.storageNodes();
+        var removable = model.intactNodes().stream()
+                .filter(storage::contains)
+                .filter(node -> storage.size() <= model.votersMax() ? storage.size() > 3 : node.equals(newcomer))
+                .toList();
+        if (!removable.isEmpty()) {
+            append(Kind.REMOVE.of(pick(removable)));
+            append(addStorageNode());
+        }
+        append(Kind.REMOVE.of(abandoned));
+        if (model.storageNodes().size() < size) {
+            append(addStorageNode());
+        }
+    }
+
+    private List<String> impairedStorageNodes() {
+        return model.storageNodes().stream().filter(model.faults::containsKey).toList();
+    }
+
+    private boolean hasRoom() {
+        return model.members.size() < NODES_MAX;
+    }
+
+    private Action addStorageNode() {
+        return Kind.ADD.of(model.nextName(), model.storageNodes().size() < model.votersMax() ? "auto" : "data");
+    }
+
+    private Action blockLink(String node) {
+        var peers =
+                model.storageNodes().stream().filter(peer -> !peer.equals(node)).toList();
+        return pick(List.of(Kind.BLOCK_IN, Kind.BLOCK_OUT)).of(node, pick(peers), pick(List.of("drop", "reject")));
     }
 
     private void found() {
@@ -55,8 +152,7 @@ final class ActionGenerator {
             return Kind.USE_TOLERANCE.of(random.nextInt(1_000));
         }
         candidates.clear();
-        var impaired =
-                model.storageNodes().stream().filter(model.faults::containsKey).toList();
+        var impaired = impairedStorageNodes();
         boolean noneIsStarting = Set.of(Kind.KILL, Kind.PAUSE).containsAll(model.faults.values());
         boolean isRedundant = model.storageNodes().size() >= 3;
 
@@ -84,6 +180,10 @@ final class ActionGenerator {
                 offerDamage();
             }
         }
+        if (model.released.isEmpty() && isRedundant) {
+            offerBlockedLinks();
+            offerClaimants();
+        }
         if (model.released.isEmpty() && noneIsStarting) {
             offerMembershipChanges();
             offer(
@@ -99,6 +199,22 @@ final class ActionGenerator {
         var nodes = new ArrayList<>(model.storageNodes());
         Collections.shuffle(nodes, random);
         return nodes.subList(0, nodes.size() / 2 + 1);
+    }
+
+    /** All blocked links have one node in common, so the other nodes stay connected with each other. */
+    private void offerBlockedLinks() {
+        offerFor(
+                model.faults.isEmpty() ? 3 : 10,
+                model.faults.isEmpty() ? model.storageNodes() : model.nodes(model::hasBlockedLinks),
+                this::blockLink);
+    }
+
+    private void offerClaimants() {
+        if (model.faults.isEmpty()) {
+            offerFor(2, model.nodes(), Kind.NAMESAKE::of);
+            var last = actions.getLast();
+            offer(30, last.kind() == Kind.COPY_DISK, Kind.START_COPY.of(last.target()));
+        }
     }
 
     private void offerDamage() {
@@ -125,10 +241,8 @@ final class ActionGenerator {
                         && (storage.size() > 3 || !storage.contains(node))),
                 Kind.REMOVE::of);
         if (model.faults.isEmpty()) {
-            boolean hasRoom = model.members.size() < NODES_MAX;
-            var role = storage.size() < model.votersMax() ? "auto" : "data";
-            offer(storage.size() < 3 ? 20 : 3, hasRoom, Kind.ADD.of(model.nextName(), role));
-            offer(2, hasRoom && storage.equals(model.nodes()), Kind.ADD.of(model.nextName(), "edge"));
+            offer(storage.size() < 3 ? 20 : 3, hasRoom(), addStorageNode());
+            offer(2, hasRoom() && storage.equals(model.nodes()), Kind.ADD.of(model.nextName(), "edge"));
             offer(1, !model.redisStopped, Kind.RESTORE.of(pick(List.of(1, 3))));
         }
     }

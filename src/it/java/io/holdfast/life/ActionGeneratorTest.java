@@ -52,6 +52,47 @@ class ActionGeneratorTest {
     }
 
     @Test
+    void blockedLinksLeaveTheOtherNodesIntact() {
+        SEEDS.forEach(seed -> {
+            var model = new ClusterModel();
+            for (var action : ActionGenerator.generate(seed, 100)) {
+                model.apply(action);
+
+                if (!model.nodes(model::hasBlockedLinks).isEmpty()) {
+                    assertThat(model.faults).hasSize(1);
+                }
+            }
+        });
+    }
+
+    @Test
+    void livenessModeReplacesANodeThatIsNeverRepaired() {
+        SEEDS.forEach(seed -> {
+            var actions = ActionGenerator.generateForLiveness(seed, 30);
+            var model = new ClusterModel();
+            String abandoned = null;
+            int size = 0;
+            for (var action : actions) {
+                if (abandoned != null && action.kind() != Kind.HEAL) {
+                    assertThat(action.kind()).isIn(Kind.ADD, Kind.REMOVE);
+                    assertThat(model.faults.keySet())
+                            .isEqualTo(model.members.containsKey(abandoned) ? Set.of(abandoned) : Set.of());
+                    assertThat(model.storageNodes()).hasSizeBetween(3, ActionGenerator.NODES_MAX);
+                }
+                model.apply(action);
+                if (action.kind() == Kind.ABANDON) {
+                    abandoned = action.target();
+                    size = model.storageNodes().size();
+                }
+            }
+
+            assertThat(actions).contains(Kind.REMOVE.of(abandoned));
+            assertThat(model.storageNodes()).hasSize(size).doesNotContain(abandoned);
+            assertThat(Action.parse(Action.format(actions))).isEqualTo(actions);
+        });
+    }
+
+    @Test
     void firstTenSeedsCoverEveryActionAndRole() {
         var actions = LongStream.rangeClosed(1, 10)
                 .boxed()
@@ -60,7 +101,7 @@ class ActionGeneratorTest {
 
         assertThat(actions)
                 .extracting(Action::kind)
-                .containsAll(EnumSet.complementOf(EnumSet.of(Kind.AWAIT_REFUSAL, Kind.WAIT)));
+                .containsAll(EnumSet.complementOf(EnumSet.of(Kind.AWAIT_REFUSAL, Kind.WAIT, Kind.ABANDON)));
         assertThat(actions).flatExtracting(Action::arguments).contains("auto", "data", "edge");
     }
 

@@ -6,6 +6,7 @@ import com.nimbusds.jose.JOSEException;
 import io.holdfast.life.Action.Kind;
 import io.holdfast.process.Await;
 import io.holdfast.process.BlockedHttpPort;
+import io.holdfast.process.Claimant;
 import io.holdfast.process.Reply.Answered;
 import io.holdfast.process.ScheduleAudit;
 import io.holdfast.process.WallClocks;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -36,6 +38,7 @@ final class ClusterLife implements AutoCloseable {
     private static final Duration GAP_MAX = Duration.ofSeconds(10);
     private static final Duration RECOVERY_MAX = Duration.ofSeconds(15);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration LINK_DETECTION = Duration.ofSeconds(5);
     private static final Duration LEADERSHIP_WAIT = Duration.ofSeconds(20);
     private static final String SCHEDULED_QUEUE = Deployment.queueIn(Deployment.DATA_GROUPS.getLast(), "ticks");
     private static final ClusterReport NO_REPORT = new ClusterReport(MissingNode.getInstance());
@@ -45,6 +48,7 @@ final class ClusterLife implements AutoCloseable {
 
     private final Path directory;
     private final boolean releaseOnly;
+    private final boolean hasRelays;
     private final ClusterModel model = new ClusterModel();
     private final Canaries canaries = new Canaries();
     private final ExternalSystems external;
@@ -65,8 +69,13 @@ final class ClusterLife implements AutoCloseable {
     private boolean sawClientCopies;
     private boolean passed;
 
-    /** @param releaseOnly whether all nodes run 0.1.0-M3, as a negative control */
-    ClusterLife(Path directory, ApplicationLoader loader, boolean releaseOnly) throws IOException, JOSEException {
+    /**
+     * @param actions the actions that will be applied; the nodes connect through relays only if these block a link
+     * @param releaseOnly whether all nodes run 0.1.0-M3, as a negative control
+     */
+    ClusterLife(Path directory, ApplicationLoader loader, List<Action> actions, boolean releaseOnly)
+            throws IOException, JOSEException {
+        hasRelays = actions.stream().anyMatch(action -> action.kind().blocksLink());
         this.directory = directory;
         this.releaseOnly = releaseOnly;
         external = new ExternalSystems(directory);
@@ -99,8 +108,9 @@ final class ClusterLife implements AutoCloseable {
             if (!usesNewFeatures && !releaseOnly && model.faults.isEmpty()) {
                 useNewFeatures();
             }
-            // Nodes cannot forward requests across a skew of hours.
+            // Nodes cannot forward requests across a skew of hours. BlockedLinksIT bounds the gap after a blocked link.
             boolean isContinuous = wasBusy
+                    && !action.kind().blocksLink()
                     && !Set.of(Kind.FOUND, Kind.RESTORE, Kind.SKEW_CLOCK, Kind.USE_TOLERANCE)
                             .contains(action.kind());
             checkService(action, isContinuous ? begun : System.nanoTime());
@@ -163,6 +173,10 @@ final class ClusterLife implements AutoCloseable {
             }
             case REUSE_ADDRESS -> deployment.reuseAddress(node);
             case BLOCK_HTTP -> blockLeader();
+            case BLOCK_IN, BLOCK_OUT -> blockLink(action);
+            case NAMESAKE -> awaitRefusal(node, refresh().identity(node), deployment.startNamesake(node));
+            case START_COPY ->
+                awaitRefusal(node, refresh().identity(node), deployment.startCopy(node, directory.resolve(node)));
             case KEEP_ONLY -> keepOnly(action.arguments());
             case USE_TOLERANCE -> useTolerance(action.number());
             case ROTATE_KEY -> {
@@ -191,7 +205,7 @@ final class ClusterLife implements AutoCloseable {
             case AWAIT_REFUSAL ->
                 await(node + " to withhold a replica", () -> deployment.processes.logs(node), REFUSAL.asPredicate());
             case WAIT -> observe(Duration.ofSeconds(action.number()), () -> false);
-            case SET, IDLE, BUSY -> {}
+            case SET, IDLE, BUSY, ABANDON -> {}
         }
     }
 
@@ -237,7 +251,7 @@ final class ClusterLife implements AutoCloseable {
 
     private void startFounders(Map<String, String> properties) {
         try (var _ = deployment) {
-            deployment = new Deployment(model, external, releaseOnly);
+            deployment = new Deployment(model, external, releaseOnly, hasRelays);
         }
         external.certify(model.nodes());
         model.nodes().forEach(node -> deployment.start(node, properties, Map.of()));
@@ -304,6 +318,35 @@ final class ClusterLife implements AutoCloseable {
         awaitStability();
     }
 
+    private void blockLink(Action action) {
+        var node = action.target();
+        var peer = action.arguments().get(1);
+        boolean isIncoming = action.kind() == Kind.BLOCK_IN;
+        deployment.block(
+                node,
+                isIncoming ? peer : node,
+                isIncoming ? node : peer,
+                action.arguments().contains("reject"));
+        // Until the nodes have noticed the fault, their readiness and their leases describe the previous state.
+        observe(LINK_DETECTION, () -> false);
+        await(
+                "every ready node to serve",
+                () -> model.nodes(one -> deployment.isReady(one)
+                        && !report.standing(one).equals("SPARE")
+                        && !canaries.areServedBy(deployment, one, report.groupsSurviving(model.faults.keySet()))),
+                List::isEmpty);
+    }
+
+    /** Requires that the second claimant of the node's name exits, and that the node keeps its identity. */
+    private void awaitRefusal(String node, List<String> identity, Claimant claimant) {
+        try (claimant) {
+            await("the second " + node + " to exit", claimant::exitCode, OptionalInt::isPresent);
+            claimant.assertRefused();
+        }
+        awaitStability();
+        assertThat(report.identity(node)).as("the identity of %s", node).isEqualTo(identity);
+    }
+
     private void keepOnly(List<String> majority) {
         impaired.addAll(model.nodes());
         model.nodes().forEach(deployment::kill);
@@ -359,7 +402,7 @@ final class ClusterLife implements AutoCloseable {
 
     private void heal() {
         external.setIssuerSilent(false);
-        model.nodes().forEach(deployment::revive);
+        model.intactNodes().forEach(deployment::revive);
         awaitStability();
         awaitMirror(ExternalSystems.PLAIN ? "off" : "keeping");
     }
@@ -421,7 +464,7 @@ final class ClusterLife implements AutoCloseable {
         traffic.setPaused(model.idle);
     }
 
-    /** Ends all faults, runs the final checks, and returns the sizes of the histories. */
+    /** Ends all faults that are not permanent, runs the final checks, and returns the sizes of the histories. */
     String conclude() throws IOException, JOSEException, InterruptedException {
         model.apply(Kind.BUSY.of());
         traffic.setPaused(false);
@@ -436,7 +479,7 @@ final class ClusterLife implements AutoCloseable {
                     () -> deployment.get("/queues?topic=" + Application.TOPIC).findValuesAsString("queue"),
                     Application.SUBSCRIPTIONS::equals);
         }
-        if (model.storageNodes().size() > 1) {
+        if (model.storageNodes().size() > 1 && model.abandoned.isEmpty()) {
             deployment.command("verify").assertSuccess();
         }
         passed = true;

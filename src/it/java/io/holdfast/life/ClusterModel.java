@@ -26,6 +26,9 @@ final class ClusterModel {
     /** The nodes that are not expected to work, each with the cause. */
     final Map<String, Kind> faults = new TreeMap<>();
 
+    /** The nodes whose faults are permanent. */
+    final Set<String> abandoned = new TreeSet<>();
+
     /** The nodes that run the latest release instead of this build. */
     final Set<String> released = new TreeSet<>();
 
@@ -44,10 +47,12 @@ final class ClusterModel {
             case ADD -> add(target, action.arguments().getLast(), false);
             case REMOVE -> {
                 members.remove(target);
+                abandoned.remove(target);
                 faults.remove(target);
             }
             case UPGRADE -> released.remove(target);
-            case RESTART, KILL, PAUSE, REPLACE_DISK, ROLL_BACK, ALTER_LOG -> faults.put(target, action.kind());
+            case RESTART, KILL, PAUSE, REPLACE_DISK, ROLL_BACK, ALTER_LOG, BLOCK_IN, BLOCK_OUT ->
+                faults.put(target, action.kind());
             case LOSE_ZONE -> inZone(target).forEach(node -> faults.put(node, Kind.KILL));
             case MISS_LOG, REUSE_ADDRESS -> faults.put(target, Kind.KILL);
             case KEEP_ONLY -> {
@@ -57,9 +62,18 @@ final class ClusterModel {
             case COPY_DISK -> copiedDisks.add(target);
             case STOP_ISSUER -> issuerStopped = true;
             case STOP_REDIS -> redisStopped = true;
-            case REPAIR -> faults.remove(target);
+            case ABANDON -> {
+                if (!faults.containsKey(target)) {
+                    throw new IllegalArgumentException(action + " needs a fault: first kill, pause or block " + target);
+                }
+                abandoned.add(target);
+            }
+            case REPAIR -> {
+                faults.remove(target);
+                abandoned.remove(target);
+            }
             case HEAL -> {
-                faults.clear();
+                faults.keySet().retainAll(abandoned);
                 issuerStopped = false;
                 redisStopped = false;
             }
@@ -67,6 +81,8 @@ final class ClusterModel {
             case SKEW_CLOCK,
                     MOVE,
                     BLOCK_HTTP,
+                    NAMESAKE,
+                    START_COPY,
                     USE_TOLERANCE,
                     ROTATE_KEY,
                     ROTATE_TOKEN,
@@ -80,6 +96,7 @@ final class ClusterModel {
     private void found(int nodes, boolean withRelease) {
         members.clear();
         faults.clear();
+        abandoned.clear();
         copiedDisks.clear();
         released.clear();
         namesUsed = 0;
@@ -118,6 +135,10 @@ final class ClusterModel {
 
     List<String> intactNodes() {
         return nodes(node -> !faults.containsKey(node));
+    }
+
+    boolean hasBlockedLinks(String node) {
+        return faults.containsKey(node) && faults.get(node).blocksLink();
     }
 
     /** The nodes that can have replicas. */

@@ -3,6 +3,7 @@ package io.holdfast.life;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -11,6 +12,14 @@ record ClusterReport(JsonNode json) {
 
     String standing(String node) {
         return find(json.path("nodes"), "node", node).path("standing").asString("");
+    }
+
+    /** The peer id and the addresses under which the cluster knows the node. */
+    List<String> identity(String node) {
+        var row = find(json.path("nodes"), "node", node);
+        return Stream.of("peer", "address", "client")
+                .map(field -> row.path(field).asString(""))
+                .toList();
     }
 
     List<String> members(String group) {
@@ -45,9 +54,13 @@ record ClusterReport(JsonNode json) {
                 || json.findValuesAsString("verdict").contains("DISPUTED");
     }
 
-    /** Lists the differences from a stable cluster with the model's members, whose intact replicas all match. */
+    /**
+     * Lists the differences from a stable cluster with the model's members, whose intact replicas all match. An
+     * abandoned node cannot receive replicas, so groups then need only a majority without it.
+     */
     List<String> deviations(ClusterModel model, ClusterReport baseline) {
         var deviations = new ArrayList<String>();
+        boolean canRebalance = model.abandoned.isEmpty();
         for (var node : model.intactNodes()) {
             if (!Set.of("VOTER", "DATA", "EDGE", "SPARE").contains(standing(node))) {
                 deviations.add(node + " is " + standing(node));
@@ -57,7 +70,10 @@ record ClusterReport(JsonNode json) {
             var members = members(name);
             int size =
                     Math.min(model.storageNodes().size(), name.equals(Deployment.COORDINATION) ? model.votersMax() : 3);
-            if (members.size() != size || !model.nodes().containsAll(members)) {
+            boolean hasEnoughMembers = canRebalance
+                    ? members.size() == size
+                    : groupsSurviving(model.abandoned).contains(name);
+            if (!hasEnoughMembers || !model.nodes().containsAll(members)) {
                 deviations.add(name + " has the members " + members);
             }
             for (var node : members) {
@@ -69,7 +85,7 @@ record ClusterReport(JsonNode json) {
                 }
             }
         }
-        if (json.at("/rebalancing/remaining").asInt(0) > 0 || needsOperator()) {
+        if ((canRebalance && json.at("/rebalancing/remaining").asInt(0) > 0) || needsOperator()) {
             deviations.add("unfinished: " + json.path("rebalancing") + json.path("quarantined"));
         }
         if (model.faults.isEmpty() && json.at("/survives/warnings").toString().contains("does not count")) {

@@ -6,6 +6,7 @@ import io.holdfast.life.ClusterModel.Member;
 import io.holdfast.placement.HashSlots;
 import io.holdfast.placement.SlotTable;
 import io.holdfast.process.Await;
+import io.holdfast.process.Claimant;
 import io.holdfast.process.ClientAccess;
 import io.holdfast.process.ClusterPlan;
 import io.holdfast.process.HttpApi;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,16 +69,24 @@ final class Deployment implements AutoCloseable, ScheduleAudit.Requests {
     /** Other clusters, by the stopped node whose peer address they use. */
     private final Map<String, ProcessCluster> strangers = new TreeMap<>();
 
+    /** The blocked links, by the node that counts as impaired. */
+    private final Map<String, List<BlockedLink>> blockedLinks = new TreeMap<>();
+
+    private record BlockedLink(String from, String to) {}
+
     private final Set<String> supervised = new TreeSet<>();
     private final Set<String> withSigningKeys = new TreeSet<>();
 
-    /** @param isControl whether released nodes run 0.1.0-M3 instead of the latest release */
-    Deployment(ClusterModel model, ExternalSystems external, boolean isControl) {
+    /**
+     * @param isControl whether released nodes run 0.1.0-M3 instead of the latest release
+     * @param hasRelays whether links can be blocked
+     */
+    Deployment(ClusterModel model, ExternalSystems external, boolean isControl, boolean hasRelays) {
         this.isControl = isControl;
         this.model = model;
         this.external = external;
         admin = new ClientAccess(ExternalSystems.PLAIN ? null : external.authority.trusted(), ADMIN_KEY);
-        processes = ProcessCluster.withoutRelays(external.configure(ClusterPlan.of("life", model.members.size()))
+        var plan = external.configure(ClusterPlan.of("life", model.members.size()))
                 .watchedBy(admin)
                 .withShortLog()
                 .with("server.tomcat.max-connections", CONNECTIONS_MAX)
@@ -87,7 +97,8 @@ final class Deployment implements AutoCloseable, ScheduleAudit.Requests {
                 .with("holdfast.raft.election-timeout-max", 2 * ELECTION_MILLIS + "ms")
                 .with("holdfast.security.authentication", "required")
                 .with("holdfast.security.cluster-secret", "0123456789abcdef".repeat(2))
-                .with("holdfast.security.admin-key", ADMIN_KEY));
+                .with("holdfast.security.admin-key", ADMIN_KEY);
+        processes = hasRelays ? ProcessCluster.withRelays(plan) : ProcessCluster.withoutRelays(plan);
         http = new HttpApi(processes::url, REQUEST_TIMEOUT, admin);
     }
 
@@ -110,27 +121,9 @@ final class Deployment implements AutoCloseable, ScheduleAudit.Requests {
 
     void start(String node, Map<String, String> overrides, Map<String, String> environment) {
         Optional.ofNullable(strangers.remove(node)).ifPresent(ProcessCluster::close);
-        var member = model.members.get(node);
-        boolean isReleased = model.released.contains(node);
-        var properties = new TreeMap<>(overrides);
-        model.settings.forEach((name, value) -> properties.put("holdfast." + name, value));
-        properties.put("holdfast.node.role", member.role());
-        properties.put("holdfast.node.zone", member.zone());
-        var others = model.storageNodes().stream()
-                .filter(other -> !other.equals(node))
-                .toList();
-        if (!member.isFounder()) {
-            // A single address, so that the node must learn the membership from the cluster.
-            var contact = others.stream().filter(this::isUp).findFirst().orElse(others.getFirst());
-            processes.prepareJoin(node);
-            properties.put("holdfast.cluster.join", processes.peerAddress(contact));
-        } else if (!isControl && !model.members.values().stream().allMatch(Member::isFounder)) {
-            properties.put(
-                    "holdfast.cluster.discover",
-                    others.stream().map(processes::peerAddress).collect(Collectors.joining(",")));
-        }
+        var properties = properties(node, overrides);
         var release = isControl ? CONTROL_RELEASE : RELEASE;
-        if (isReleased) {
+        if (model.released.contains(node)) {
             processes.start(node, PackagedJar.prepared(release), properties, environment);
         } else if (environment.isEmpty()) {
             processes.start(node, properties);
@@ -140,6 +133,39 @@ final class Deployment implements AutoCloseable, ScheduleAudit.Requests {
         }
         supervised.add(node);
         withSigningKeys.remove(node);
+    }
+
+    Claimant startNamesake(String node) {
+        return processes.startNamesake(node, properties(node, Map.of()));
+    }
+
+    Claimant startCopy(String node, Path disk) throws IOException {
+        return processes.startCopy(node, disk, properties(node, Map.of()));
+    }
+
+    private Map<String, String> properties(String node, Map<String, String> overrides) {
+        var member = model.members.get(node);
+        var properties = new TreeMap<>(overrides);
+        model.settings.forEach((name, value) -> properties.put("holdfast." + name, value));
+        properties.put("holdfast.node.role", member.role());
+        properties.put("holdfast.node.zone", member.zone());
+        var others = model.storageNodes().stream()
+                .filter(other -> !other.equals(node))
+                .toList();
+        if (!member.isFounder()) {
+            // A single address, so that the node must learn the membership from the cluster.
+            var contact = others.stream()
+                    .filter(other -> isUp(other) && !model.hasBlockedLinks(other))
+                    .findFirst()
+                    .orElse(others.getFirst());
+            processes.prepareJoin(node);
+            properties.put("holdfast.cluster.join", processes.peerAddress(contact));
+        } else if (!isControl && !model.members.values().stream().allMatch(Member::isFounder)) {
+            properties.put(
+                    "holdfast.cluster.discover",
+                    others.stream().map(processes::peerAddress).collect(Collectors.joining(",")));
+        }
+        return properties;
     }
 
     void stop(String node) {
@@ -177,7 +203,7 @@ final class Deployment implements AutoCloseable, ScheduleAudit.Requests {
                         "holdfast.mirror.queues",
                         "false",
                         "holdfast.cluster.members",
-                        node + "/" + processes.peerAddress(node) + "/" + stranger.url(node),
+                        node + "/127.0.0.1:" + processes.peerPort(node) + "/" + stranger.url(node),
                         "holdfast.node.peer-port",
                         Integer.toString(processes.peerPort(node))));
         Await.until(
@@ -196,7 +222,19 @@ final class Deployment implements AutoCloseable, ScheduleAudit.Requests {
         }
     }
 
+    /** Blocks the peer connections that one node opens to another, until the impaired one of them is revived. */
+    void block(String impaired, String from, String to, boolean rejects) {
+        blockedLinks.computeIfAbsent(impaired, _ -> new ArrayList<>()).add(new BlockedLink(from, to));
+        if (rejects) {
+            processes.refuse(from, to);
+        } else {
+            processes.cut(from, to);
+        }
+    }
+
     void revive(String node) {
+        blockedLinks.getOrDefault(node, List.of()).forEach(link -> processes.heal(link.from(), link.to()));
+        blockedLinks.remove(node);
         if (processes.isPaused(node)) {
             processes.resume(node);
         } else if (!supervised.contains(node)) {

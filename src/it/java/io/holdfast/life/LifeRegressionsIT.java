@@ -26,8 +26,9 @@ class LifeRegressionsIT {
     @ParameterizedTest
     @EnumSource
     void guaranteesHoldAfterEveryAction(Regression regression, @TempDir Path directory) throws Exception {
-        try (var life = new ClusterLife(directory, loader, false)) {
-            for (var action : Action.parse(regression.actions)) {
+        var actions = Action.parse(regression.actions);
+        try (var life = new ClusterLife(directory, loader, actions, false)) {
+            for (var action : actions) {
                 System.out.println(regression + ": " + action);
                 life.apply(action);
             }

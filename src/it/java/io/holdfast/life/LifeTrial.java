@@ -25,6 +25,7 @@ class LifeTrial {
 
     private static final String ACTIONS = "holdfast.life.actions";
     private static final String REGRESSIONS = "holdfast.life.regressions";
+    private static final String LIVENESS = "holdfast.life.liveness";
     private static final boolean RELEASE_ONLY = Boolean.getBoolean("holdfast.life.release");
 
     @TempDir
@@ -52,9 +53,22 @@ class LifeTrial {
         return Seeds.count(Integer.parseInt(System.getProperty("holdfast.life.seeds", "1")))
                 .from(Long.parseLong(System.getProperty("holdfast.life.first-seed", "1")))
                 .arguments()
-                .map(seed -> dynamicTest(
-                        seed.getName(),
-                        () -> run(seed.getName(), ActionGenerator.generate(seed.getPayload(), length))));
+                .map(seed ->
+                        dynamicTest(seed.getName(), () -> run(seed.getName(), generate(seed.getPayload(), length))));
+    }
+
+    private static List<Action> generate(long seed, int length) {
+        boolean checksLiveness = switch (System.getProperty(LIVENESS, "even-seeds")) {
+            case "true" -> true;
+            case "false" -> false;
+            case "even-seeds" -> seed % 2 == 0;
+            case String other ->
+                throw new IllegalArgumentException(
+                        LIVENESS + " must be true, false or even-seeds, not '" + other + "'");
+        };
+        return checksLiveness
+                ? ActionGenerator.generateForLiveness(seed, length)
+                : ActionGenerator.generate(seed, length);
     }
 
     private void run(Regression regression) {
@@ -70,7 +84,7 @@ class LifeTrial {
 
     private void run(String name, List<Action> actions) {
         int begun = 0;
-        try (var life = new ClusterLife(Files.createTempDirectory(directory, "life"), loader, RELEASE_ONLY)) {
+        try (var life = new ClusterLife(Files.createTempDirectory(directory, "life"), loader, actions, RELEASE_ONLY)) {
             for (var action : actions) {
                 report("%s, %d of %d: %s".formatted(name, ++begun, actions.size(), action));
                 life.apply(action);
