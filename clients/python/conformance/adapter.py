@@ -180,6 +180,9 @@ async def perform(c: Json) -> Json:
         case "sendAll":
             message = hf.Outgoing(body(c), **pick(c, "group", "attributes"))
             return {"count": len(await call(client.queue(name).send_all, [message] * c["count"]))}
+        case "peek":
+            status = await call(client.queue(name).peek, c["messageId"])
+            return vars(status) if status else {}
         case "burst":
             each = c | {"call": c["each"]}
             return {"count": len(await asyncio.gather(*(perform(each) for _ in range(c["count"]))))}

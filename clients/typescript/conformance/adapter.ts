@@ -17,6 +17,7 @@ interface Call
         string
       >
     > {
+  messageId: string;
   count: number;
   json?: unknown;
   tags?: string[];
@@ -110,6 +111,7 @@ function operations(c: Call, signal: AbortSignal): Record<string, () => unknown>
       const message = { body: body(c), group: c.group, attributes: c.attributes };
       return { count: (await client.queue(name).sendAll(Array(c.count).fill(message))).length };
     },
+    peek: () => client.queue(name).peek(c.messageId),
     burst: async () => ({
       count: (await Promise.all(Array.from({ length: c.count }, operation(c.each, c, signal)))).length,
     }),

@@ -44,7 +44,7 @@ export type {
   RedriveOptions,
   ScheduleOptions,
 } from "./queue.js";
-export type { QueueConsumer, QueueSummary, ScheduleStatus, TopicSummary } from "./summaries.js";
+export type { MessageStatus, QueueConsumer, QueueSummary, ScheduleStatus, TopicSummary } from "./summaries.js";
 export type { PublishOptions, SubscribeOptions, Topic } from "./topic.js";
 export type { Duration, Patch } from "./values.js";
 export type { Worker, WorkerOptions } from "./worker.js";

@@ -10,7 +10,14 @@ import {
 } from "./destination.js";
 import { BatchError, HoldfastError } from "./errors.js";
 import type { Guarded } from "./grants.js";
-import { type QueueConsumer, queueConsumer, type ScheduleStatus, scheduleStatus } from "./summaries.js";
+import {
+  type MessageStatus,
+  messageStatus,
+  type QueueConsumer,
+  queueConsumer,
+  type ScheduleStatus,
+  scheduleStatus,
+} from "./summaries.js";
 import type { Request } from "./transport.js";
 import { type Duration, known, members, type Patch, requireOptions, segment, textOf } from "./values.js";
 import { type Abortable, pause, RETRY_MILLIS } from "./waiting.js";
@@ -177,6 +184,15 @@ export class Queue<T = unknown> extends Destination {
     return { ready, inFlight, delayed, dead, bytes, runnable, oldestReady, oldestBlocked, unavailableShards };
   }
 
+  /** Returns the state of a message without receiving it, or `undefined` if the queue has no such message. */
+  async peek(id: string, options: Abortable = {}): Promise<MessageStatus | undefined> {
+    const { signal } = known(options, "signal");
+    const path = `${this.path}/messages/${segment(id)}`;
+    const request: Request = { method: "GET", path, accept: ["message-unknown"] };
+    const row = await this.context.transport.json<MessageStatus | { code: string }>(request, signal);
+    return "code" in row ? undefined : messageStatus(row);
+  }
+
   /** Deletes a message, and returns whether it existed. Fails with `message-in-flight` while it is being handled. */
   async cancel(id: string, options: Abortable = {}): Promise<boolean> {
     return this.#delete(`${this.path}/messages/${segment(id)}`, "message-unknown", options);
@@ -194,6 +210,7 @@ export class Queue<T = unknown> extends Destination {
 
   async #purge(options: PurgeOptions, group?: string): Promise<number> {
     const { signal, ...filter } = known(options, "states", "olderThan", "signal");
+    this.#checkFilters("purge", filter);
     let total = 0;
     for (let upTo: string[] | undefined; ; ) {
       const request: Request = {
@@ -215,6 +232,7 @@ export class Queue<T = unknown> extends Destination {
   /** Makes dead letters ready again, and returns their number. If the call is abandoned, the redrive continues. */
   async redrive(options: RedriveOptions = {}): Promise<number> {
     const { signal, ...filter } = known(options, "group", "reason", "perSecond", "ids", "signal");
+    this.#checkFilters("redrive", filter);
     const { transport } = this.context;
     const path = `${this.path}/redrive`;
     const started = await this.#change<{ task: string; redriven: number }>("POST", path, { signal }, members(filter));
@@ -224,6 +242,23 @@ export class Queue<T = unknown> extends Destination {
       const { state, redriven } = await transport.json<{ state: string; redriven: number }>(request, signal);
       if (state !== "RUNNING") return redriven;
       await pause(RETRY_MILLIS, signal);
+    }
+  }
+
+  /** Prevents a filter that has lost its value from silently selecting every message. */
+  #checkFilters(operation: string, options: object): void {
+    for (const [name, value] of Object.entries(options)) {
+      if (name === "perSecond") continue;
+      if (value === null || (name === "reason" && value === "")) {
+        throw new TypeError(
+          `${name} must not be ${JSON.stringify(value)}; omit it to ${operation} without this filter`,
+        );
+      }
+      if (value === undefined) {
+        this.context.config.warn(
+          `${name} is undefined, so it does not restrict ${operation}; omit it if that is intended`,
+        );
+      }
     }
   }
 

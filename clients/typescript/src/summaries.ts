@@ -1,4 +1,14 @@
-// The rows of the lists of queues, topics, consumers and schedules.
+// The status of a message, and the rows of the lists of queues, topics, consumers and schedules.
+
+export interface MessageStatus {
+  readonly state: "ready" | "delayed" | "in-flight" | "dead";
+  readonly attempts: number;
+  readonly failures: number;
+  /** Why the message is dead. */
+  readonly reason: string | undefined;
+  /** The text of the last failure. */
+  readonly failure: string | undefined;
+}
 
 export interface QueueSummary {
   readonly name: string;
@@ -53,6 +63,10 @@ interface ScheduleRow {
   skipped: Record<string, number>;
   lastMessage?: { id: string };
   lastSkip?: { reason: string };
+}
+
+export function messageStatus({ state, attempts, failures, reason, failure }: MessageStatus): MessageStatus {
+  return { state, attempts, failures, reason, failure };
 }
 
 export function queueSummary({ queue: name, topic, stats }: QueueRow): QueueSummary {

@@ -114,3 +114,57 @@ test("a schedule sends its message, and keeps its pause", async () => {
   assert.equal((await queue.schedules())[0]?.next[0]?.getUTCHours(), 15);
   assert.deepEqual([await queue.unschedule("s"), await queue.unschedule("s")], [true, false]);
 });
+
+test("an empty, blank or missing filter is refused, selects nothing, or causes a warning", async () => {
+  const warnings: string[] = [];
+  await using client = new Holdfast({ ...OPTIONS, onWarning: (text) => warnings.push(text) });
+  const [queue, cache] = [client.queue(randomUUID()), client.cache(randomUUID())];
+  await queue.create({ visibility: "10m", failuresMax: 1 });
+  await queue.sendAll([{ body: 1 }, { body: 2, group: "a" }]);
+  const worker = await queue.consume(() => Promise.reject(new Error("failed")));
+  while ((await queue.stats()).dead < 2) await sleep(100);
+  await worker.close(Infinity);
+  await queue.sendAll([{ body: 3 }, { body: 4, group: "b" }]);
+  await queue.schedule("s", 5, { cron: "@yearly", paused: true });
+  await cache.create();
+  await cache.set("plain", 1);
+  await cache.set("tagged", 1, { tags: ["t"] });
+  type Operation = (value: never) => Promise<unknown>;
+  const required: Operation[] = [
+    (group) => queue.purgeGroup(group),
+    (group) => queue.pauseGroup(group),
+    (id) => queue.cancel(id),
+    (name) => queue.unschedule(name),
+    (state) => queue.purge({ states: [state] }),
+    (id) => queue.redrive({ ids: [id] }),
+    (tag) => cache.purge(tag),
+    () => cache.purge(),
+    (key) => cache.delete(key),
+  ];
+  const optional: Operation[] = [
+    (states) => queue.purge({ states }),
+    (olderThan) => queue.purge({ olderThan }),
+    (states) => queue.purgeGroup("b", { states }),
+    (olderThan) => queue.purgeGroup("b", { olderThan }),
+    (group) => queue.redrive({ group }),
+    (reason) => queue.redrive({ reason }),
+    (ids) => queue.redrive({ ids }),
+  ];
+  const empty = ["", " ", "\n", [], null];
+  for (const operation of [...required, ...optional]) {
+    for (const value of required.includes(operation) ? [...empty, undefined] : empty) {
+      await operation(value as never).catch((error) => {
+        if (!(error instanceof TypeError || (error.status >= 400 && error.status < 500))) throw error;
+      });
+    }
+    const { ready, dead, runnable } = await queue.stats();
+    const entries = [(await cache.get("plain"))?.value, (await cache.get("tagged"))?.value];
+    assert.deepEqual([ready, dead, runnable, (await queue.schedules()).length], [2, 2, 2, 1], String(operation));
+    assert.deepEqual(entries, [1, 1], String(operation));
+  }
+  warnings.length = 0;
+  await queue.redrive();
+  for (const operation of optional) await operation(undefined as never);
+  const named = warnings.map((text) => text.split(" ")[0]);
+  assert.deepEqual(named, ["states", "olderThan", "states", "olderThan", "group", "reason", "ids"]);
+});

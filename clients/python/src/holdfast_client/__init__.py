@@ -35,7 +35,7 @@ from ._errors import (
 from ._grants import AsyncHold, AsyncLeadership
 from ._outgoing import Outgoing
 from ._queues import AsyncQueue, AsyncTopic, QueueSettings, QueueStats, ScheduleOptions
-from ._summaries import QueueConsumer, QueueSummary, ScheduleStatus, TopicSummary
+from ._summaries import MessageStatus, QueueConsumer, QueueSummary, ScheduleStatus, TopicSummary
 from ._values import Content, Duration, Serializer
 from ._worker import AsyncWorker
 
@@ -74,6 +74,7 @@ __all__ = [
     "Member",
     "Membership",
     "Message",
+    "MessageStatus",
     "NotAllowedError",
     "OutcomeUnknownError",
     "Outgoing",

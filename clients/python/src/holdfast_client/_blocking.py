@@ -156,6 +156,7 @@ class Queue(_Wrapper[AsyncQueue]):
     create = _blocking(AsyncQueue.create)
     define = _blocking(AsyncQueue.define)
     stats = _blocking(AsyncQueue.stats)
+    peek = _blocking(AsyncQueue.peek)
     cancel = _blocking(AsyncQueue.cancel)
     purge = _blocking(AsyncQueue.purge)
     redrive = _blocking(AsyncQueue.redrive)

@@ -15,12 +15,13 @@ from ._callbacks import as_listener, on_current_loop
 from ._context import Context, log_warnings
 from ._delivery import Message
 from ._errors import BatchError, HoldfastError, OutcomeUnknownError, UnavailableError, from_problem
+from ._filters import checking_filters
 from ._grants import GrantState, fence
 from ._outgoing import SendOptions, as_item, as_items, as_query, batches, message_options
 from ._runtime import Opening, log
 from ._session import RETRY_SECONDS, Session
 from ._signals import in_main_task, sigterm_event
-from ._summaries import QueueConsumer, ScheduleStatus, schedule_status
+from ._summaries import MessageStatus, QueueConsumer, ScheduleStatus, message_status, schedule_status
 from ._tracing import trace_headers
 from ._transport import TRANSIENT, Request, Route
 from ._values import Duration, Json, as_text, members, merge_patch, seconds_or_unlimited, segment
@@ -228,11 +229,18 @@ class AsyncQueue(_Destination):
             oldest_blocked=timedelta(milliseconds=stats.get("oldestBlockedMillis", 0)),
         )
 
+    async def peek(self, message_id: str) -> MessageStatus | None:
+        """Returns the state of a message without receiving it, or None if the queue exists and has no such message."""
+        path = f"{self._path}/messages/{segment(message_id)}"
+        row = await self._context.json(Request("GET", path, accept=("message-unknown",)))
+        return None if "code" in row else message_status(row)
+
     async def cancel(self, message_id: str) -> bool:
         """Deletes a message, and returns whether it existed. Fails with `message-in-flight` while it is handled."""
         request = Request("DELETE", f"{self._path}/messages/{segment(message_id)}", accept=("message-unknown",))
         return "code" not in await self._context.json(request)
 
+    @checking_filters
     async def purge(
         self,
         *,
@@ -242,6 +250,7 @@ class AsyncQueue(_Destination):
         """Deletes messages, by default all that are not in flight, and returns their number."""
         return await self._purge(states, older_than, None)
 
+    @checking_filters
     async def purge_group(
         self,
         group: str,
@@ -263,6 +272,7 @@ class AsyncQueue(_Destination):
                 return purged
             body = body | {"upTo": step["upTo"]}
 
+    @checking_filters
     async def redrive(
         self,
         *,

@@ -1,9 +1,21 @@
-"""The rows of the lists of queues, topics, consumers and schedules."""
+"""The status of a message, and the rows of the lists of queues, topics, consumers and schedules."""
 
 from dataclasses import dataclass
 from datetime import datetime
+from typing import Literal
 
 from ._values import Json
+
+
+@dataclass(frozen=True)
+class MessageStatus:
+    state: Literal["ready", "delayed", "in-flight", "dead"]
+    attempts: int
+    failures: int
+    reason: str | None
+    """Why the message is dead."""
+    failure: str | None
+    """The text of the last failure."""
 
 
 @dataclass(frozen=True)
@@ -47,6 +59,10 @@ class ScheduleStatus:
     skipped: int
     last_message_id: str | None
     last_skip_reason: str | None
+
+
+def message_status(row: Json) -> MessageStatus:
+    return MessageStatus(row["state"], row["attempts"], row["failures"], row.get("reason"), row.get("failure"))
 
 
 def queue_summary(row: Json) -> QueueSummary:

@@ -27,3 +27,4 @@ holdfast.client:
     - name: increment
     - name: crash
     - name: results
+    - name: statements

@@ -18,6 +18,7 @@ import io.holdfast.client.MemberGroup;
 import io.holdfast.client.Membership;
 import io.holdfast.client.Message;
 import io.holdfast.client.MessageQueue;
+import io.holdfast.client.MessageStatus;
 import io.holdfast.client.Permits;
 import io.holdfast.client.Prefetcher;
 import io.holdfast.client.ReceivedMessage;
@@ -202,6 +203,11 @@ public final class JavaAdapter {
                 var messages = Collections.nCopies((int) c.number("count", 0), message(c));
                 yield Map.of("count", client.queue(name).sendAll(messages).size());
             }
+            case "peek" ->
+                client.queue(name)
+                        .peek(c.text("messageId"))
+                        .map(JavaAdapter::shown)
+                        .orElse(Map.of());
             case "burst" -> burst(c);
             case "publish" ->
                 Map.of(
@@ -223,6 +229,13 @@ public final class JavaAdapter {
                 yield Map.of();
             }
         };
+    }
+
+    private static Map<String, Object> shown(MessageStatus status) {
+        var fields = new HashMap<String, Object>(Map.of("reason", status.reason(), "failure", status.failure()));
+        fields.values().removeIf(""::equals);
+        fields.putAll(Map.of("state", status.state(), "attempts", status.attempts(), "failures", status.failures()));
+        return fields;
     }
 
     private Map<String, ?> burst(Call c) throws InterruptedException, ExecutionException {

@@ -36,9 +36,13 @@ final class ConformanceCluster implements AutoCloseable {
     private HttpApi api;
 
     ConformanceCluster(Path directory) {
+        this(directory, "conformance", 1);
+    }
+
+    ConformanceCluster(Path directory, String name, int dataGroups) {
         this.directory = directory;
-        nodes = ProcessCluster.withoutRelays(ClusterPlan.of("conformance", NODES.size())
-                .with("holdfast.data-groups", 1)
+        nodes = ProcessCluster.withoutRelays(ClusterPlan.of(name, NODES.size())
+                .with("holdfast.data-groups", dataGroups)
                 .with("holdfast.raft.election-timeout-min", "1500ms")
                 .with("holdfast.raft.election-timeout-max", "3s")
                 .with("holdfast.security.authentication", "required")

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.DynamicTest;
 final class GuidePrograms {
 
     private static final List<String> FINITE =
-            List.of("locking", "fair-tenants", "publish-subscribe", "watched-configuration");
+            List.of("locking", "fair-tenants", "publish-subscribe", "watched-configuration", "job-results");
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final int JVM_STATUS_AFTER_SIGTERM = 143;
     private static final String PYTHON = absolute("target/tools/python/bin/python");

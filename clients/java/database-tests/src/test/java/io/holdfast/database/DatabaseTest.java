@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.holdfast.client.CacheSettings;
+import io.holdfast.client.Content;
 import io.holdfast.client.GrantLostException;
 import io.holdfast.client.Holdfast;
+import io.holdfast.client.QueueSettings;
 import io.holdfast.client.ServerCluster;
 import io.holdfast.spring.CurrentLock;
 import io.holdfast.spring.HoldfastTemplate;
@@ -262,6 +265,31 @@ class DatabaseTest {
         }
         awaitEmpty("payments");
         assertThat(storedBalance()).isEqualTo(3);
+    }
+
+    @Test
+    void jobWhoseCommitFailsIsRepeatedAndHasNoResultUntilThen() {
+        // The deferred constraint fails the commit until the account exists.
+        jdbc.execute("CREATE TABLE statement (id serial, account bigint REFERENCES account INITIALLY DEFERRED)");
+        var client = context.getBean(Holdfast.class);
+        var results = client.cache("job-results");
+        results.createIfMissing(CacheSettings.defaults().eviction(CacheSettings.Eviction.NONE));
+        var queue = client.queue("statements");
+        queue.update(QueueSettings.defaults().backoff(Duration.ofHours(1)).backoffMax(Duration.ofHours(1)));
+        var id = queue.send(Content.json(-1));
+        var key = "{statements/" + id + "}/result";
+
+        eventually(() -> queue.peek(id).orElseThrow().state().equals("delayed"));
+        assertThat(queue.peek(id).orElseThrow().failure()).containsIgnoringCase("commit");
+        assertThat(results.get(key)).isEmpty();
+
+        jdbc.update("INSERT INTO account VALUES (-1, 0)");
+        queue.deliverNow(id);
+        eventually(() -> results.get(key).isPresent());
+        // The failed transaction has used the number 1.
+        assertThat(jdbc.queryForList("SELECT id FROM statement", Integer.class)).containsExactly(2);
+        assertThat(results.get(key).orElseThrow().value().text()).isEqualTo("{\"value\":2}");
+        awaitEmpty("statements");
     }
 
     /** Runs last, because it ends the second process. */

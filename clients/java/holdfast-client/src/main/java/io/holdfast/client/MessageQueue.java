@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -322,6 +323,11 @@ public final class MessageQueue {
         return reply.json().objects("skipped").stream()
                 .map(row -> row.text("id"))
                 .toList();
+    }
+
+    /** Returns the state of a message without receiving it, or nothing if this queue exists and has no such message. */
+    public Optional<MessageStatus> peek(String id) {
+        return endpoint.peek(id);
     }
 
     /** Ends the delay or backoff of a message. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Sends the requests of one queue, each for a single caller.
@@ -43,6 +44,19 @@ record QueueEndpoint(ClusterClient cluster, String name, String consumer, Guard 
     @Override
     public List<JsonObject> definitions(Duration limit) {
         return List.of(cluster.send(Request.get(path("")).within(limit)).json());
+    }
+
+    Optional<MessageStatus> peek(String id) {
+        var reply = cluster.send(
+                Request.get(Request.path("queues", name, "messages", id)).accepting(404));
+        if (reply.status() != 404) {
+            return Optional.of(MessageStatus.of(reply.json()));
+        }
+        // An unknown queue must not look like an acknowledged message.
+        if (!reply.problem().code().equals("message-unknown")) {
+            throw reply.problem();
+        }
+        return Optional.empty();
     }
 
     void settle(Settlement settlement) {

@@ -37,6 +37,7 @@ class ClusterTest
         implements ApiContract,
                 CacheSharingContract,
                 CacheViewContract,
+                EmptyFilterContract,
                 IntermediaryContract,
                 LockWaitContract,
                 TopicContract {

@@ -10,6 +10,7 @@ import io.holdfast.client.PublicOperations.Action;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The {@link PublicOperations} that inspect and manage queues, groups and schedules. */
 final class QueueManagementOperations {
@@ -97,6 +98,10 @@ final class QueueManagementOperations {
             var ids = queue.sendAll(List.of(MESSAGE, MESSAGE));
             queue.receive(1, HOUR).get(0).bury("test");
             c.returns(List.of(ids.get(1)), () -> queue.redrive(ids));
+        });
+        add("MessageQueue.peek(String)", (c, queue) -> {
+            var id = queue.send(MESSAGE);
+            c.returns(Optional.of(new MessageStatus("ready", 0, 0, "", "")), () -> queue.peek(id));
         });
         add("MessageQueue.deliverNow(String)", (c, queue) -> {
             var id = queue.send(MESSAGE.delay(HOUR));
