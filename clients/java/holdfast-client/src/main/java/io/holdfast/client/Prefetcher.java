@@ -73,6 +73,13 @@ public final class Prefetcher implements AutoCloseable {
     /** When a thread last left {@link #take}. */
     private long demandNanos = System.nanoTime();
 
+    /** When the current thread last left {@link #take}. */
+    @SuppressWarnings("ThreadLocalUsage") // a thread may use several prefetchers
+    private final ThreadLocal<Long> jobStartNanos = ThreadLocal.withInitial(System::nanoTime);
+
+    /** If prefetching resumed between slow jobs, the releases would use up {@code attemptsMax} below feature level 8. */
+    private boolean isStalled;
+
     private @Nullable RuntimeException failure;
     private @Nullable Future<?> stallTimer;
     private @Nullable Future<?> lingerTimer;
@@ -142,6 +149,7 @@ public final class Prefetcher implements AutoCloseable {
         lock.lockInterruptibly();
         idleThreads++;
         try {
+            isStalled &= System.nanoTime() - jobStartNanos.get() >= visibility.toNanos();
             var earlierFailure = failure;
             startReceives(false);
             startSettlements(false);
@@ -162,6 +170,7 @@ public final class Prefetcher implements AutoCloseable {
         } finally {
             idleThreads--;
             demandNanos = System.nanoTime();
+            jobStartNanos.set(demandNanos);
             lock.unlock();
         }
     }
@@ -222,7 +231,7 @@ public final class Prefetcher implements AutoCloseable {
     }
 
     private int freeBatches() {
-        return capacity + idleThreads - waiting.size() - requestedBatches;
+        return (isStalled ? 0 : capacity) + idleThreads - waiting.size() - requestedBatches;
     }
 
     /** Without this check, a process whose jobs hang would keep taking messages, and hide them from other consumers. */
@@ -235,7 +244,7 @@ public final class Prefetcher implements AutoCloseable {
     }
 
     private boolean needsRefill() {
-        return hasDemand() && failure == null && requestedBatches == 0 && 2 * freeBatches() >= capacity;
+        return hasDemand() && !isStalled && failure == null && requestedBatches == 0 && 2 * freeBatches() >= capacity;
     }
 
     /** Receives run concurrently only for several idle threads, so a single thread gets the queue's order. */
@@ -293,6 +302,7 @@ public final class Prefetcher implements AutoCloseable {
         } else if (requestedBatches == 0) { // a poll that is still running would receive the released messages again
             release(waiting.stream().flatMap(List::stream).toList());
             waiting.clear();
+            isStalled = true;
         }
     }
 

@@ -254,6 +254,25 @@ class PrefetcherTest extends FakeNodeFixture {
     }
 
     @Test
+    void prefetchingResumesOnlyAfterAJobThatIsShorterThanTheVisibilityTimeout() throws InterruptedException {
+        deliver(message("a"), message("b", Duration.ofMillis(500)));
+        try (var prefetcher = jobs.prefetch(5)) {
+            prefetcher.receive(HOUR);
+            eventually(() -> wasSent("releases", "\"b\""));
+            node.calls.clear();
+
+            deliver(message("c"));
+            prefetcher.receive(HOUR);
+            assertTrue(wasSent("\"max\":1"));
+            assertFalse(wasSent("\"max\":6"));
+
+            deliver(message("d"));
+            prefetcher.receive(HOUR);
+            assertTrue(wasSent("\"max\":6"));
+        }
+    }
+
+    @Test
     void slowClusterGetsLargerBatchesInsteadOfMoreRequests() throws InterruptedException {
         var ids = IntStream.range(0, 30).mapToObj(number -> "m" + number).toList();
         deliver(ids.stream().map(PrefetcherTest::message).toArray(Map[]::new));
