@@ -91,6 +91,8 @@ export class Transport {
   readonly #nodes: Node[];
   readonly #lanes: Record<Lane, Admission>;
   readonly #open = new AbortController();
+  /** How long the attempt took that confirmed the latest heartbeat. */
+  #heartbeatMillis = 0;
 
   constructor(config: Config) {
     this.#config = config;
@@ -186,7 +188,9 @@ export class Transport {
    */
   async #overlap(call: Call, heartbeat: number): Promise<Outcome> {
     const { request, timeout, deadline, signal, closed } = call;
-    const interval = Math.max(Math.min(heartbeat, this.#config.timeout / 3), timeout / HEARTBEAT_ATTEMPTS_MAX);
+    // Each running handler sends its own extensions, so repeating all that are merely slow would flood the cluster.
+    const usual = request.lane === "renewal" ? Math.min(2 * this.#heartbeatMillis, timeout / 3) : 0;
+    const interval = Math.max(Math.min(heartbeat, this.#config.timeout / 3), timeout / HEARTBEAT_ATTEMPTS_MAX, usual);
     const round = new ResponseScope(deadline - now(), signal, closed);
     let result: Promise<Outcome> | Failure = { detail: "no node responded in time" };
     const attempt = async (node: Node, earlier: Node[], progress: Progress) => {
@@ -202,6 +206,7 @@ export class Transport {
       }
       for (const overtaken of earlier) if (overtaken !== node) overtaken.failedAt = now();
       request.sent = sent;
+      this.#heartbeatMillis = now() - sent;
       result = pending;
       round.abort();
     };

@@ -108,3 +108,20 @@ test("closing waits for neither a start nor a subscription that a silent node do
   assert.equal(node.seen(/release/).length, 1);
   node.respond = () => undefined;
 });
+
+test("extensions stop overlapping once the cluster is known to be slow", LIMIT, async () => {
+  await using node = await StubNode.start();
+  node.enqueue(1, { visibilityMillis: 9000 });
+  const overlaps: number[] = [];
+  let open = 0;
+  node.respond = async ({ line }) => {
+    if (!line.startsWith("PATCH")) return;
+    overlaps.push(open++);
+    await sleep(900);
+    open--;
+  };
+  await node.client.queue("q").consume(never);
+  const laterRounds = () => overlaps.slice(overlaps.indexOf(0, 1));
+  await until(() => overlaps.indexOf(0, 1) > 0 && laterRounds().length >= 2);
+  assert.deepEqual(laterRounds().slice(0, 2), [0, 0]);
+});
