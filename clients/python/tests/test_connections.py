@@ -1,6 +1,7 @@
 """Names, TLS and proxies between the client and a node. Some tests need the loopback addresses of Linux."""
 
 import gzip
+import json
 import socket
 import ssl
 import subprocess
@@ -14,7 +15,7 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from stub_node import Reply, StubNode
+from stub_node import Reply, Seen, StubNode
 from support import TIMEOUT, eventually
 
 from holdfast_client import ConfigurationError, Entry, Holdfast, UnavailableError
@@ -256,3 +257,27 @@ def test_proxy_variables_are_ignored(stub: StubNode, monkeypatch: pytest.MonkeyP
     for variable in ("NO_PROXY", "no_proxy"):
         monkeypatch.delenv(variable, raising=False)
     assert read(stub.url)
+
+
+def test_call_that_cannot_connect_leaves_the_connection_of_keepalives_open(stub: StubNode, resolve: Resolver) -> None:
+    addresses = ["127.0.0.1"]
+    resolve(lambda: addresses)
+    stub.session_ttl = 12
+
+    def close_unless_keepalive(request: Seen) -> Reply | None:
+        if "/events" in request.line:  # an unanswered poll would retire the connections
+            return Reply(b'{"code":"forbidden"}', [("Connection", "close")], 403)
+        if "/keepalive" not in request.line:
+            return Reply(json.dumps(stub.grant(request)).encode(), [("Connection", "close")])
+        return None
+
+    stub.respond = close_unless_keepalive
+    with Holdfast(f"http://node:{stub.server_port}", request_timeout=5) as client, client.lock("a") as hold:
+        eventually(lambda: stub.seen("keepalive"))
+        addresses[0] = "127.0.0.2"
+        with pytest.raises(UnavailableError):
+            client.queue("q").send("x")
+        count = len(stub.seen("keepalive"))
+        eventually(lambda: len(stub.seen("keepalive")) > count or not hold.held)
+        assert hold.held
+        addresses[0] = "127.0.0.1"

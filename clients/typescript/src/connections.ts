@@ -135,8 +135,10 @@ class OwnConnections implements Connections {
     );
   }
 
-  avoid({ address }: Progress): void {
+  avoid({ address, sent }: Progress): void {
     if (address) this.#failures.set(address, now());
+    // If only new connections fail, as during an outage of the DNS, heartbeats depend on the established ones.
+    if (!sent) return;
     for (const agent of [this.#calls, this.#heartbeats]) {
       for (const socket of Object.values(agent.freeSockets).flat()) socket?.destroy();
     }

@@ -16,7 +16,7 @@ import type { TLSSocket } from "node:tls";
 import { promisify } from "node:util";
 import * as zlib from "node:zlib";
 import { type ClientOptions, Holdfast } from "holdfast-client";
-import { never, Reply, StubNode } from "./stub-node.js";
+import { never, Reply, StubNode, until } from "./stub-node.js";
 
 const directory = mkdtempSync(join(tmpdir(), "holdfast-"));
 after(() => rmSync(directory, { recursive: true }));
@@ -208,4 +208,24 @@ test("an informational response is skipped, and a URL is normalized", async (t) 
   resolveTo(t, "127.0.0.1");
   await send(`HTTP://Straße:${port}/a/../b c/`);
   assert.deepEqual(seen, [`xn--strae-oqa:${port}`, "/b%20c/api/v1/queues/q/messages"]);
+});
+
+test("a call that cannot connect leaves the connection of keepalives open", async (t) => {
+  await using node = await StubNode.start();
+  node.respond = ({ line }) => {
+    if (line.includes("/keepalive")) return {};
+    // An unanswered poll would close the connections.
+    if (line.includes("/events")) return new Reply('{"code":"forbidden"}', { Connection: "close" }, 403);
+    return new Reply('{"session":"s","ttlMillis":12000,"token":"1"}', { Connection: "close" });
+  };
+  resolveTo(t, "127.0.0.1");
+  await using client = new Holdfast({ url: node.url.replace("127.0.0.1", "node"), requestTimeout: "5s" });
+  const hold = await client.lock("a");
+  await until(() => node.seen(/keepalive/).length);
+  resolveTo(t, "127.0.0.2");
+  await assert.rejects(client.queue("q").send("x"), { name: "UnavailableError" });
+  const count = node.seen(/keepalive/).length;
+  await until(() => node.seen(/keepalive/).length > count || hold.signal.aborted);
+  assert(!hold.signal.aborted);
+  resolveTo(t, "127.0.0.1");
 });

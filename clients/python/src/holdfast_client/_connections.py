@@ -54,10 +54,12 @@ class Endpoint:
         return wire_request(method, self._prefix + target, {"Host": self._authority, **headers}, body)
 
     def avoid(self, progress: Progress) -> None:
-        """Retires the idle connections, which have probably failed too, and makes new ones try that address last."""
-        self.failed_at = monotonic()
+        """Retires the idle connections, which have probably failed too, and makes new ones try that address last.
+
+        A failure to connect retires none. During an outage of the DNS, for example, heartbeats have no other way.
+        """
         if progress.address:
-            self._failures[progress.address] = self.failed_at
+            self.failed_at = self._failures[progress.address] = monotonic()
 
     async def connect(self) -> tuple[_Address, Connection]:
         addresses = await self._look_up()

@@ -102,10 +102,24 @@ final class HttpTransport implements AutoCloseable {
                 }
             }
         }
+        try {
+            return sendOnNewConnection(node, request, earlierAttempts, end, wait);
+        } catch (ConnectException | SSLHandshakeException e) {
+            // If only new connections fail, as during an outage of the DNS, keepalives depend on the established ones.
+            var established = earlierAttempts > 0 ? takeIdle(node) : null;
+            if (established == null) {
+                throw e;
+            }
+            return exchange(established, false, request, end, wait);
+        }
+    }
+
+    private Reply sendOnNewConnection(URI node, Request request, int skippedAddresses, long end, Wait wait)
+            throws IOException, InterruptedException {
         var proxy = proxy(node);
         IOException mismatch = null; // explains more than the refusal of another address
         var resolved = addresses(node, proxy, end, wait);
-        Collections.rotate(resolved, -earlierAttempts);
+        Collections.rotate(resolved, -skippedAddresses);
         for (var addresses = resolved.iterator(); ; ) {
             var connection = new HttpConnection(node, addresses.next(), proxy != null, new TimedSocket(poller));
             try {
@@ -149,6 +163,9 @@ final class HttpTransport implements AutoCloseable {
             var reply = connection.exchange(request);
             isReusable = connection.isReusable();
             return reply;
+        } catch (ConnectException | SSLHandshakeException e) { // says nothing about the idle connections
+            failedAddresses.put(connection.node, connection.address);
+            throw e;
         } catch (IOException e) {
             avoid(connection);
             throw e;

@@ -386,6 +386,15 @@ class HttpTransportTest {
     }
 
     @Test
+    void overlappingAttemptUsesAnIdleConnectionIfNewOnesAreRefused() throws Exception {
+        var idle = idleConnection();
+        server.close();
+        var reply = send(change().asOverlappingAttempt(2, "key"));
+        respond(idle, OK);
+        assertEquals(200, reply.get().status());
+    }
+
+    @Test
     void eachAddressOfAHostIsTriedAndAFailedOneLast() throws Exception {
         try (var healthy = new FakeNode()) {
             var ports = List.of(
