@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
-import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.data.domain.Range;
 import org.springframework.data.redis.connection.Limit;
 import org.springframework.data.redis.connection.RedisConnection;
@@ -108,6 +107,15 @@ final class MirrorStore {
             for i = 1, #ARGV, 2 do redis.call('HSET', KEYS[1], ARGV[i], ARGV[i + 1]) end
             return 0""");
 
+    /**
+     * Returns the version and the run id of the server, and fails on a replica. A script reaches the server that receives
+     * the writes, whereas Lettuce's {@code read-from} can send a plain INFO to one of its replicas.
+     */
+    private static final byte[] IDENTIFY = bytes("""
+            if string.find(redis.call('INFO', 'replication'), 'role:slave') then return redis.error_reply('REPLICA') end
+            local server = redis.call('INFO', 'server')
+            return {string.match(server, 'redis_version:(%S+)') or '', string.match(server, 'run_id:(%w+)') or ''}""".replace("REPLICA", RedisCalls.REPLICA_ERROR));
+
     /** Removes a hash field if it still has the expected value. */
     private static final byte[] FORGET = bytes("""
             if redis.call('HGET', KEYS[1], ARGV[1]) == ARGV[2] then return redis.call('HDEL', KEYS[1], ARGV[1]) end
@@ -166,18 +174,9 @@ final class MirrorStore {
      * @throws Unreachable also if that Redis is too old, or a replica
      */
     String incarnation() {
-        var server = ask(redis -> {
-            var info = redis.serverCommands().info();
-            if (info != null && "slave".equals(info.getProperty("role"))) {
-                throw new InvalidDataAccessResourceUsageException(RedisCalls.REPLICA_ERROR);
-            }
-            return info;
-        });
-        if (server == null) {
-            return "";
-        }
-        checkVersion(server.getProperty("redis_version", ""));
-        return server.getProperty("run_id", "");
+        List<byte[]> server = eval(IDENTIFY, ReturnType.MULTI, keys.owner(), List.of());
+        checkVersion(text(server.getFirst()));
+        return text(server.getLast());
     }
 
     /** Rejects versions that are too old. A server without a readable version is accepted. */

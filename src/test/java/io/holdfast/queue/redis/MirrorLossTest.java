@@ -3,6 +3,7 @@ package io.holdfast.queue.redis;
 import static io.holdfast.queue.redis.MirrorFixture.JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.holdfast.cluster.QueueMirrorControl.State;
 import io.holdfast.core.Payload;
 import io.holdfast.queue.NewMessage;
@@ -16,6 +17,7 @@ import io.holdfast.testing.RedisServer;
 import io.holdfast.testing.RedisUser;
 import io.lettuce.core.KillArgs;
 import io.lettuce.core.Range;
+import io.lettuce.core.ReadFrom;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisURI;
@@ -36,6 +38,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.data.redis.connection.RedisConfiguration;
 import org.springframework.data.redis.connection.RedisSentinelConfiguration;
+import org.springframework.data.redis.connection.RedisStaticMasterReplicaConfiguration;
+import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
 /** Tests the mirror of an idle queue when Redis loses data. The cluster's clock is simulated. */
 @NeedsRedis
@@ -200,6 +205,22 @@ class MirrorLossTest {
         cluster.mirror();
         assertThat(state()).isEqualTo(State.KEEPING);
         assertThat(cluster.worker.view().replica()).isFalse();
+    }
+
+    /** Lettuce's {@code read-from} sends INFO to a replica, but scripts and writes to the primary. */
+    @Test
+    void primaryIsCheckedAlthoughReadsGoToAReplica() throws IOException {
+        var servers = new RedisStaticMasterReplicaConfiguration("127.0.0.1", primary.port())
+                .node("127.0.0.1", startReplica().port());
+        var client = LettuceClientConfiguration.builder().readFrom(ReadFrom.REPLICA);
+        var factory = new LettuceConnectionFactory(servers, client.build());
+        opened.push(factory::destroy);
+        factory.start();
+        var store = new MirrorStore(factory, CircuitBreaker.ofDefaults("mirror"), new MirrorKeys("holdfast"));
+
+        var incarnation = store.incarnation();
+
+        assertThat(primary.<String>call(redis -> redis.info("server"))).contains("run_id:" + incarnation + "\r\n");
     }
 
     /** Mirrors a queue, and then causes the loss. Afterwards, {@link #primary} is the current primary. */
