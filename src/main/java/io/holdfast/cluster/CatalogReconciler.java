@@ -1,6 +1,7 @@
 package io.holdfast.cluster;
 
 import io.holdfast.core.CatalogMachine;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.FeatureMissingException;
 import io.holdfast.core.Primitive;
 import io.holdfast.core.Topic;
@@ -11,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reconciles the data groups that this node leads with a catalog. It runs when the catalog or the set of led groups has
- * changed, and once a minute. It compares states, and does not depend on events.
+ * Reconciles the data groups that this node leads with a catalog. It runs when the catalog, the feature level or the set
+ * of led groups has changed, and once a minute. It compares states, and does not depend on events.
  */
 public abstract class CatalogReconciler {
 
@@ -20,10 +21,13 @@ public abstract class CatalogReconciler {
     private static final Duration ROUND = Duration.ofMinutes(1);
 
     /** The state in which everything was last found to be reconciled. */
-    private record Reconciled(long changed, List<DataGroup> led, long atNanos) {
+    private record Reconciled(long changed, int level, List<DataGroup> led, long atNanos) {
 
-        boolean isStill(long changedNow, List<DataGroup> ledNow) {
-            return changed == changedNow && led.equals(ledNow) && System.nanoTime() - atNanos < ROUND.toNanos();
+        boolean isStill(long changedNow, int levelNow, List<DataGroup> ledNow) {
+            return changed == changedNow
+                    && level == levelNow
+                    && led.equals(ledNow)
+                    && System.nanoTime() - atNanos < ROUND.toNanos();
         }
     }
 
@@ -32,7 +36,7 @@ public abstract class CatalogReconciler {
     private final Primitive<?, ? extends CatalogMachine<?, ?, ?>> catalog;
     private final Topic changes;
     private final Supplier<List<DataGroup>> groups;
-    private Reconciled last = new Reconciled(-1, List.of(), 0);
+    private Reconciled last = new Reconciled(-1, 0, List.of(), 0);
 
     /** @param changes the topic of the catalog's events */
     protected CatalogReconciler(
@@ -52,13 +56,19 @@ public abstract class CatalogReconciler {
      */
     protected abstract List<Runnable> corrections(List<DataGroup> led);
 
+    /** The current feature level if the corrections depend on it; otherwise a constant. */
+    protected int featureLevel() {
+        return FeatureBound.FIRST;
+    }
+
     /** Waits for a change, and reconciles if necessary. Called by one thread. */
     public final void tick() {
         long changed = coordinationGroup.await(
                 catalog, (machine, _) -> machine.changed(), now -> now != last.changed(), changes, PAUSE);
         var led = groups.get().stream().filter(DataGroup::leads).toList();
-        if (!last.isStill(changed, led) && (led.isEmpty() || reconcile(led))) {
-            last = new Reconciled(changed, led, System.nanoTime());
+        int level = featureLevel();
+        if (!last.isStill(changed, level, led) && (led.isEmpty() || reconcile(led))) {
+            last = new Reconciled(changed, level, led, System.nanoTime());
         }
     }
 

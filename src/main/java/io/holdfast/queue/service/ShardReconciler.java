@@ -33,6 +33,11 @@ final class ShardReconciler extends CatalogReconciler {
     }
 
     @Override
+    protected int featureLevel() {
+        return shardRouter.agreedLevel();
+    }
+
+    @Override
     protected List<Runnable> corrections(List<DataGroup> led) {
         var marks = new LinkedHashMap<DataGroup, Map<Shard, ShardMark>>();
         led.forEach(group -> marks.put(group, marksOf(group)));

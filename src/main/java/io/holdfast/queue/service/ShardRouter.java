@@ -270,6 +270,11 @@ public final class ShardRouter {
                 shard -> propose(groupOf(deleted.topic(), shard), new QueueCommand.Drop(shard, deleted.birth())));
     }
 
+    /** The highest feature level that all nodes support. */
+    int agreedLevel() {
+        return featureLevel.agreed();
+    }
+
     /** Whether all nodes support the given feature level. */
     public boolean supports(int level) {
         return featureLevel.agreed() >= level;

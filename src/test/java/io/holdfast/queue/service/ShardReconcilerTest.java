@@ -120,6 +120,19 @@ class ShardReconcilerTest {
     }
 
     @Test
+    void shardsFollowANewFeatureLevelAtTheNextTick() {
+        featureLevel.set(false);
+        define(2, 5);
+        reconciler.tick();
+        assertThat(marks()).hasSize(2).allMatch(mark -> mark.level() == FeatureBound.FIRST);
+        featureLevel.set(true);
+
+        reconciler.tick();
+
+        assertThat(marks()).hasSize(2).allMatch(mark -> mark.level() == FeatureBound.CURRENT);
+    }
+
+    @Test
     void shardsOfADeletedQueueAreDropped() {
         define(2, 5);
         reconciler.reconcile(all());
