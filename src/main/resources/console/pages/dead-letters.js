@@ -46,6 +46,9 @@ export const readDeadLetters = async (of, peeks, read) =>
 /** The text that explains a dead letter best. The reason "failures" only refers to the last failure. @param {any} message */
 const causeOf = ({reason = '', failure = ''}) => reason === 'failures' && failure ? failure : reason;
 
+/** The filter for a redrive of similar messages; empty if it would also match other failures. @param {string} [cause] */
+const prefixOf = (cause = '') => cause === 'failures' ? '' : cause.split(/[\r\n]/, 1)[0].trimEnd();
+
 /** The most frequent causes, and one row for the others. @param {any[]} messages @returns {{cause?: string, kinds?: number, ids: string[]}[]} */
 function causes(messages) {
   const all = [...Map.groupBy(messages, causeOf)].map(([cause, same]) => ({cause, ids: same.map(({id}) => id)}))
@@ -66,5 +69,5 @@ export function DeadLetters({queue, of, dead: {task, messages}, total, reads, op
   count(partial ? `Of the first ${messages.length}` : 'Messages', one => one.ids.length),
   text('Example', one => html`<${Link} to=${['queues', queue, one.ids[0]]}><code class="figure">${one.ids[0]}</code><//>`),
   text('', one => operates && html`<span class="acts"><${Action} action=${retryMessages(of, one.ids)}>Retry ${one.ids.length}<//>
-    ${partial && !task && one.cause && html`<${Action} action=${redriveAll(of, one.cause.split(/[\r\n]/, 1)[0])}>Redrive similar<//>`}</span>`)]} />`}`;
+    ${partial && !task && prefixOf(one.cause) && html`<${Action} action=${redriveAll(of, prefixOf(one.cause))}>Redrive similar<//>`}</span>`)]} />`}`;
 }

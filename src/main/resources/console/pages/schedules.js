@@ -96,7 +96,7 @@ export const scheduleColumns = writes => [
   text('Schedule', one => html`<${Link} to=${['schedules', one.queue, one.schedule]} />${one.principal && html`<div><small>by ${one.principal}</small></div>`}`),
   text('State', State), text('When', When), text('Next times', one => one.next.length > 0 && one.next.map(time)), count('Sent', 'sent'),
   text('Last message', LastMessage), text('Last skip', Skips),
-  text('', one => writes(one) && html`<span class="acts">${actions(one).map(action => html`<${Action} action=${action} />`)}</span>`)];
+  text('', one => writes(one) && html`<span class="acts wraps">${actions(one).map(action => html`<${Action} action=${action} />`)}</span>`)];
 
 /** @param {{of: string, page: {schedules?: any[], cursor?: string, problem?: string}, query: Query, writes: boolean}} props */
 export function Schedules({of, page: {schedules = [], cursor, problem}, query, writes}) {

@@ -200,6 +200,26 @@ class ConsoleIncidentsIT {
         node.delete("/api/v1/queues/failing");
     }
 
+    /** The reason "failures" and an empty first line are prefixes that would match the other rows too. */
+    @Test
+    void similarDeadLettersAreRedrivenOnlyByAPrefixOfTheirFailure() {
+        page.run("""
+                await send('PUT', '/queues/similar', {failuresMax: 1, visibility: '1h'});
+                for (const length of [99, 3]) {
+                  await send('POST', '/queues/similar/messages/batch', {messages: Array.from({length}, () => ({body: 1}))});
+                  const {messages} = await send('POST', '/queues/similar/receive', {max: length, wait: '20s'});
+                  await send('POST', '/queues/similar/settle',
+                    {fails: messages.map(({receipt}, index) => ({receipt, reason: ['503', '\\nTraceback', undefined][index % 3]}))});
+                }""");
+
+        page.open("queues/similar", "Redrive similar");
+
+        assertThat(page.run("""
+                        return [...document.querySelectorAll('[aria-label^=Dead] tr')]
+                          .filter(row => row.textContent.includes('Redrive similar')).map(row => row.cells[0].textContent).join();""").asString()).isEqualTo("503");
+        node.delete("/api/v1/queues/similar");
+    }
+
     @Test
     void groupThatDeadLettersHaveFilledIsPurgedByItsExactName() {
         page.run("""
@@ -230,6 +250,22 @@ class ConsoleIncidentsIT {
 
         page.await("{\n  \"kind\": \"<b>\"\n}", "Bern");
         node.delete("/api/v1/queues/team-500/schedules/leap");
+    }
+
+    @Test
+    void listOfSchedulesFitsADesktop() {
+        page.run("""
+                await send('PUT', '/queues/billing-reports', {});
+                await send('PUT', '/queues/billing-reports/schedules/monthly-invoices', {every: '1s', message: {text: 'x'}});""");
+        browser.show(1360, 800, "light");
+
+        page.open("schedules", "overlap: ");
+
+        assertThat(page.run(
+                                "const list = document.querySelector('main section'); return list.scrollWidth - list.clientWidth;")
+                        .asInt())
+                .isZero();
+        node.delete("/api/v1/queues/billing-reports");
     }
 
     /** Enters a blank in each filter of each destructive dialog. The request must contain it, for the server to check. */
