@@ -63,8 +63,11 @@ final class NameClaims {
         return isSameProcess(own, claimant) ? null : reject(claimant, own);
     }
 
-    private @Nullable NameTaken decide(GreetingMessage claimant, @Nullable GreetingMessage rival) {
-        if (rival != null && prevails(rival, claimant)) {
+    private synchronized @Nullable NameTaken decide(GreetingMessage claimant, @Nullable GreetingMessage rival) {
+        // An overlapping probe may have passed the name to the claimant, so a rejection could stop both processes.
+        var holder = holders.get(claimant.node());
+        boolean isHolder = holder != null && isSameProcess(holder, claimant);
+        if (rival != null && !isHolder && prevails(rival, claimant)) {
             return reject(claimant, rival);
         }
         holders.keySet().removeIf(node -> peerDirectory.node(node) == null);
