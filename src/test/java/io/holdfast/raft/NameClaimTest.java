@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.nodes.NodeCommand;
+import io.holdfast.raft.PeerLinks.Filter;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.peer.GreetingMessage;
 import io.holdfast.raft.peer.PeerRequest;
@@ -15,6 +16,7 @@ import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,6 +89,33 @@ class NameClaimTest {
         }
     }
 
+    /** The followers give the name to the copy, so the leader of the coordination group rejects nobody. */
+    @Test
+    void oneProcessExitsIfTheRejectedOneLeads() throws IOException {
+        try (var cluster = LocalCluster.open(root, 3, 0).startAll();
+                var copies = LocalCluster.open(root.resolve("beside"), 0, 0).members(cluster)) {
+            moveWithACopy(cluster, copies);
+            cluster.start("n3");
+            copies.block("n3", "n1", Filter.REJECT);
+            copies.block("n3", "n2", Filter.REJECT);
+            copies.start("n3");
+            cluster.awaitContact();
+            cluster.transferLeadership(LocalCluster.COORDINATION, "n3");
+            var claim = greetingOf(copies.raftNode("n3"));
+
+            for (var follower : List.of("n1", "n2")) {
+                var greetings = cluster.raftNode(follower).clusterMembership().greetings();
+                cluster.block(follower, "n3", Filter.DROP);
+                Eventually.until(() -> greetings.answer(claim) instanceof PeerResponse.Greeted, "the copy is rejected");
+            }
+            cluster.heal("n3");
+
+            Eventually.until(() -> cluster.exitCode("n3") != null || copies.exitCode("n3") != null, "both are running");
+            assertThat(Stream.of(cluster, copies).map(one -> one.exitCode("n3")))
+                    .containsExactlyInAnyOrder(null, ConfigurationRefusedException.EXIT_CODE);
+        }
+    }
+
     /** A newcomer of the latest release asks for admission without having claimed its name. */
     @Test
     void leaderDoesNotRemoveItselfForANamesake() throws IOException {
@@ -119,6 +148,12 @@ class NameClaimTest {
     /** Nodes with the settings of the cluster, but data directories of their own. */
     private LocalCluster beside(LocalCluster cluster) throws IOException {
         return LocalCluster.open(root.resolve("beside"), 0, 1).members(cluster);
+    }
+
+    private static GreetingMessage greetingOf(RaftNode node) {
+        var probe = new GreetingMessage(
+                "test", node.clusterId(), "", "n1", "127.0.0.1:1", List.of(), List.of(), "probe", true, List.of());
+        return ((PeerResponse.Greeted) node.clusterMembership().greetings().answer(probe)).own();
     }
 
     private static void moveWithACopy(LocalCluster cluster, LocalCluster copies) throws IOException {

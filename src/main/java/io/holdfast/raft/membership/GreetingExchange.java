@@ -59,6 +59,9 @@ public final class GreetingExchange {
     /** The latest greeting of each node that has not failed. */
     private final Map<String, Received> latest = new ConcurrentHashMap<>();
 
+    /** Whether this process is exiting in favor of another. It then claims nothing, which could stop that one too. */
+    private volatile boolean isDisplaced;
+
     GreetingExchange(
             NodeSetup setup,
             PeerClients peerClients,
@@ -189,16 +192,24 @@ public final class GreetingExchange {
          */
         private void onNameTaken(PeerResponse.NameTaken taken) {
             if (isAtStart || taken.isFromLeader()) {
-                onRefused.accept(
-                        ("%1$s is already running at %2$s, and a name belongs to one process. To add a node, set an"
-                                        + " unused holdfast.node.id and use an empty data directory. To move or replace %1$s,"
-                                        + " stop the other process first")
-                                .formatted(own.node(), taken.address()));
-            } else {
-                // The other process may be the leader.
-                peerDirectory.hint(taken.address());
+                yieldTo(taken.address());
+                return;
             }
+            // Either process may be the leader, and no other node tells them of each other.
+            var unused = send(taken.address(), own, TIMEOUT_MILLIS).thenAccept(response -> {
+                if (response instanceof PeerResponse.NameTaken theirs && theirs.isFromLeader()) {
+                    yieldTo(theirs.address());
+                }
+            });
         }
+    }
+
+    private void yieldTo(String address) {
+        isDisplaced = true;
+        onRefused.accept(("%1$s is already running at %2$s, and a name belongs to one process. To add a node, set an"
+                        + " unused holdfast.node.id and use an empty data directory. To move or replace %1$s,"
+                        + " stop the other process first")
+                .formatted(peerDirectory.self().node(), address));
     }
 
     private CompletableFuture<PeerResponse> send(String address, GreetingMessage own, long timeoutMillis) {
@@ -212,7 +223,7 @@ public final class GreetingExchange {
     /** Answers {@link PeerRequest.Greet}. Blocks only if a new process claims a known name. */
     public PeerResponse answer(GreetingMessage theirs) {
         var self = identity.get();
-        if (self.clusterId().isEmpty() || self.removed()) {
+        if (self.clusterId().isEmpty() || self.removed() || isDisplaced) {
             return new PeerResponse.Declined("this node belongs to no cluster");
         }
         var rejection = theirs.isProbe() ? null : receive(theirs).join();
@@ -230,7 +241,7 @@ public final class GreetingExchange {
             return CompletableFuture.completedFuture(null);
         }
         if (theirs.node().equals(self.node())) {
-            return CompletableFuture.completedFuture(claims.judgeOwn(theirs, own(self)));
+            return CompletableFuture.completedFuture(receiveUnderOwnName(theirs, own(self)));
         }
         return claims.judge(theirs, this::probe).whenComplete((rejection, _) -> {
             if (rejection == null) {
@@ -238,6 +249,18 @@ public final class GreetingExchange {
                 links.heard(theirs.links());
             }
         });
+    }
+
+    /** Yields to the leader only while no leader reaches this node, so that one which was deposed cannot stop it. */
+    private PeerResponse.@Nullable NameTaken receiveUnderOwnName(GreetingMessage theirs, GreetingMessage own) {
+        var rejection = claims.judgeOwn(theirs, own);
+        if (rejection != null
+                && !rejection.isFromLeader()
+                && own.leaderless().contains(LocalGroups.COORDINATION)
+                && theirs.leads(LocalGroups.COORDINATION)) {
+            yieldTo(theirs.address());
+        }
+        return rejection;
     }
 
     private CompletableFuture<@Nullable GreetingMessage> probe(String address) {

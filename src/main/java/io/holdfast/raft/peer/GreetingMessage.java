@@ -35,6 +35,14 @@ public record GreetingMessage(
                 cluster, clusterId, restoredFrom, peer, address, leaderless, knownAddresses, null, false, List.of());
     }
 
+    /** Whether the sender reports that it leads the group. */
+    public boolean leads(String group) {
+        return links.stream()
+                .filter(report -> report.node().equals(node()))
+                .flatMap(report -> report.led().stream())
+                .anyMatch(led -> led.group().equals(group));
+    }
+
     public String node() {
         return PeerDirectory.nodeOf(peer);
     }
