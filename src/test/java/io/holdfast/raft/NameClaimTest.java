@@ -68,24 +68,25 @@ class NameClaimTest {
         }
     }
 
-    /** No other node runs when the copies start, so both pass their checks. */
+    /** The copy passes its check because it reaches no other node when it starts. */
     @Test
-    void oneOfTwoRunningCopiesExits() throws IOException {
+    void runningCopyExitsWhenItsLinksAreRepaired() throws IOException {
         try (var cluster = LocalCluster.open(root, 3, 1).startAll();
                 var copies = beside(cluster)) {
             moveWithACopy(cluster, copies);
-            cluster.crash(cluster.running());
+            cluster.start("n3");
+            cluster.awaitReady("n3");
+            copies.block("n3", "n1", Filter.REJECT);
+            copies.block("n3", "n2", Filter.REJECT);
             copies.start("n3");
-            List.of("n3", "n1", "n2").forEach(cluster::start);
 
-            Eventually.until(() -> cluster.exitCode("n3") != null || copies.exitCode("n3") != null, "both are running");
+            copies.heal("n3");
 
-            var loser = cluster.exitCode("n3") != null ? cluster : copies;
-            var winner = loser.equals(cluster) ? copies : cluster;
-            assertThat(loser.exitCode("n3")).isEqualTo(ConfigurationRefusedException.EXIT_CODE);
-            loser.stop("n3");
-            winner.awaitReady("n3");
-            assertThat(winner.exitCode("n3")).isNull();
+            Eventually.until(() -> copies.exitCode("n3") != null, "the copy is still running");
+            assertThat(copies.exitCode("n3")).isEqualTo(ConfigurationRefusedException.EXIT_CODE);
+            copies.stop("n3");
+            cluster.awaitReady("n3");
+            assertThat(cluster.exitCode("n3")).isNull();
         }
     }
 
