@@ -27,6 +27,9 @@ class PrefetcherTest extends FakeNodeFixture {
 
     private static final Duration HOUR = Duration.ofHours(1);
 
+    /** Without demand, a prefetcher releases its messages after the visibility timeout of the latest one. */
+    private static final Map<String, ?> WITHOUT_STALL = message("last", HOUR);
+
     private final BlockingQueue<Answer> responses = new LinkedBlockingQueue<>();
     private volatile Runnable onReceive = () -> {};
     private MessageQueue jobs;
@@ -111,8 +114,8 @@ class PrefetcherTest extends FakeNodeFixture {
 
     @Test
     void waitingMessageIsExtended() throws InterruptedException {
-        deliver(message("a"), message("b", Duration.ofMillis(300)));
-        try (var prefetcher = jobs.prefetch(1)) {
+        deliver(message("a"), message("b", Duration.ofMillis(300)), WITHOUT_STALL);
+        try (var prefetcher = jobs.prefetch(2)) {
             prefetcher.receive(HOUR);
             eventually(() -> node.calls("PATCH /api/v1/queues/jobs/receipts/b").size() >= 3);
         }
@@ -123,8 +126,8 @@ class PrefetcherTest extends FakeNodeFixture {
         var outcomes = List.of(Map.of("outcome", "stale"), Map.of("outcome", "done"));
         node.on("/settle", call -> Answer.json(200, Map.of("outcomes", outcomes)));
         var visibility = Duration.ofMillis(300);
-        deliver(message("a"), message("b", visibility), message("c", visibility));
-        try (var prefetcher = jobs.prefetch(2)) {
+        deliver(message("a"), message("b", visibility), message("c", visibility), WITHOUT_STALL);
+        try (var prefetcher = jobs.prefetch(3)) {
             prefetcher.receive(HOUR);
             eventually(() -> node.calls("/receipts/c").size() >= 2);
             assertTrue(wasSent("extends", "\"b\"", "\"c\""));
