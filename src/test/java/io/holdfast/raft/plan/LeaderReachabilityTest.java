@@ -3,6 +3,7 @@ package io.holdfast.raft.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.raft.plan.LinkMatrix.Link;
+import io.holdfast.testing.Randomized;
 import io.holdfast.testing.Seeds;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Leadership and readiness while links stay blocked. */
+@Randomized
 class LeaderReachabilityTest {
 
     /** The rounds to confirm a blocked link, and one each for a detour, the transfer, and the report of the new leader. */
