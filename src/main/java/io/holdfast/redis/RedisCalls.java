@@ -20,10 +20,14 @@ public final class RedisCalls {
     private static final String READ_ONLY = "READONLY";
 
     /**
-     * The error for a call that only reads, and finds a replica. Without it, a node that does not write would stay
+     * The start of a script that must fail on a replica. Without it, a node that does not write would stay
      * connected to the former primary after a failover.
      */
-    public static final String REPLICA_ERROR = READ_ONLY + " Redis is a replica; its address must lead to the primary";
+    public static final String REQUIRE_PRIMARY = """
+            if string.find(redis.call('INFO', 'replication'), 'role:slave') then
+              return redis.error_reply('%s Redis is a replica; its address must lead to the primary')
+            end
+            """.formatted(READ_ONLY);
 
     private final RedisConnectionFactory factory;
 

@@ -60,12 +60,11 @@ final class RedisStore {
     private static final String SUPERSEDED = "outrun";
     private static final String FOUND = "found";
 
-    private static final String CHECK_WATERMARK = """
-            if string.find(redis.call('INFO', 'replication'), 'role:slave') then return redis.error_reply('REPLICA') end
+    private static final String CHECK_WATERMARK = RedisCalls.REQUIRE_PRIMARY + """
             local run = string.match(redis.call('INFO', 'server'), 'run_id:(%w+)')
             local mark = tonumber(redis.call('HGET', KEYS[1], 'mark') or '0')
             if run ~= ARGV[1] or mark < tonumber(ARGV[2]) then return {'changed', run, tostring(mark)} end
-            """.replace("REPLICA", RedisCalls.REPLICA_ERROR);
+            """;
 
     /**
      * Stores each row that is newer than the one in Redis, unless the state of a later step was written. A key that is

@@ -111,10 +111,9 @@ final class MirrorStore {
      * Returns the version and the run id of the server, and fails on a replica. A script reaches the server that receives
      * the writes, whereas Lettuce's {@code read-from} can send a plain INFO to one of its replicas.
      */
-    private static final byte[] IDENTIFY = bytes("""
-            if string.find(redis.call('INFO', 'replication'), 'role:slave') then return redis.error_reply('REPLICA') end
+    private static final byte[] IDENTIFY = bytes(RedisCalls.REQUIRE_PRIMARY + """
             local server = redis.call('INFO', 'server')
-            return {string.match(server, 'redis_version:(%S+)') or '', string.match(server, 'run_id:(%w+)') or ''}""".replace("REPLICA", RedisCalls.REPLICA_ERROR));
+            return {string.match(server, 'redis_version:(%S+)') or '', string.match(server, 'run_id:(%w+)') or ''}""");
 
     /** Removes a hash field if it still has the expected value. */
     private static final byte[] FORGET = bytes("""
