@@ -74,13 +74,13 @@ public final class CronSyntax {
 
     /** Describes how a valid expression is probably misread; null if there is no such risk, or no expression. */
     public static @Nullable String warning(@Nullable String cron) {
+        if (cron == null || !cron.contains("?")) {
+            return null;
+        }
         // Six fields with a question mark are the usual form in Quartz.
-        boolean isQuartz = cron != null && cron.contains("?") && fields(cron).size() == cron.split(" ", -1).length;
-        return cron != null
-                        && isQuartz
-                        && NUMBERED_WEEKDAY
-                                .matcher(fields(cron).get(DAY_OF_WEEK))
-                                .find()
+        var fields = fields(cron);
+        boolean isQuartz = fields.size() == cron.split(" ", -1).length;
+        return isQuartz && NUMBERED_WEEKDAY.matcher(fields.get(DAY_OF_WEEK)).find()
                 ? "day of week 1 is Monday here, but Sunday in Quartz; use the names SUN to SAT"
                 : null;
     }
