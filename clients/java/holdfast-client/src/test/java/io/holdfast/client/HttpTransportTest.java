@@ -375,11 +375,7 @@ class HttpTransportTest {
         try (var healthy = new FakeNode()) {
             var ports =
                     List.of(server.getLocalPort(), URI.create(healthy.address()).getPort());
-            transport = new HttpTransport(
-                    () -> null,
-                    (host, port) -> ports.stream()
-                            .map(each -> new InetSocketAddress(host, each))
-                            .toList());
+            resolveTo(ports);
             idleConnection();
             assertTrue(send(change().asOverlappingAttempt(2, "key")).get().isFromNode());
         }
@@ -401,11 +397,7 @@ class HttpTransportTest {
                     Ports.next(),
                     server.getLocalPort(),
                     URI.create(healthy.address()).getPort());
-            transport = new HttpTransport(
-                    () -> null,
-                    (host, port) -> ports.stream()
-                            .map(each -> new InetSocketAddress(host, each))
-                            .toList());
+            resolveTo(ports);
             idleConnection();
             assertThrows(HttpTimeoutException.class, () -> transport.send(node, change(), SHORT, Wait.NONE));
             assertTrue(send(change()).get().isFromNode());
@@ -434,6 +426,14 @@ class HttpTransportTest {
                         .build()) {
             assertEquals(new ClusterStatus("n2", "n1"), holdfast.status());
         }
+    }
+
+    private void resolveTo(List<Integer> ports) {
+        transport = new HttpTransport(
+                () -> null,
+                (host, port) -> ports.stream()
+                        .map(each -> new InetSocketAddress(host, each))
+                        .toList());
     }
 
     private void useServerAsProxy() {
