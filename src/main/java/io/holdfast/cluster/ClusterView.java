@@ -69,6 +69,41 @@ public record ClusterView(
         return members;
     }
 
+    /** Whether another node reports that it cannot connect to this one, which is nevertheless running. */
+    boolean isBehindBlockedLink(String name) {
+        return nodes.stream().anyMatch(status -> status.blocked().contains(name));
+    }
+
+    /** The nodes that have failed, as opposed to those that only some nodes cannot reach. */
+    List<String> failedNodes() {
+        return nodes.stream()
+                .filter(status -> status.state() == PeerState.FAILED)
+                .map(status -> status.member().node())
+                .filter(name -> !isBehindBlockedLink(name))
+                .toList();
+    }
+
+    /** The members of a group, or its assigned nodes if it has no replica here and no leader that reports them. */
+    public List<String> membersOrAssigned(String group) {
+        var members = members().getOrDefault(group, List.of());
+        return members.isEmpty() ? allotments.getOrDefault(group, members) : members;
+    }
+
+    /** The nodes that each data group will have after rebalancing; omits the groups that have them already. */
+    public Map<String, List<String>> plannedMoves() {
+        var current = new LinkedHashMap<String, List<String>>();
+        groups.forEach(group -> current.put(group.group(), membersOrAssigned(group.group())));
+        var planned = layout.plannedNodes(current);
+        var moves = new LinkedHashMap<String, List<String>>();
+        current.forEach((group, members) -> {
+            var target = planned.getOrDefault(group, members);
+            if (!target.equals(members)) {
+                moves.put(group, target);
+            }
+        });
+        return moves;
+    }
+
     /** The sorted names of the group's members and of all other nodes that serve reads. */
     public List<String> servingNodes(RaftGroupView group) {
         var others = nodes.stream()

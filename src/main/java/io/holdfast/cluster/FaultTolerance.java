@@ -34,13 +34,7 @@ public record FaultTolerance(
         if (view.members().values().stream().anyMatch(List::isEmpty)) {
             return null;
         }
-        // A node behind a blocked link is running, although the responding node may not reach it.
-        var running =
-                view.nodes().stream().flatMap(node -> node.blocked().stream()).toList();
-        var failed = nodes(
-                view,
-                node -> node.state() == PeerState.FAILED
-                        && !running.contains(node.member().node()));
+        var failed = view.failedNodes();
         var groups = new ArrayList<Quorum>();
         var warnings = blockedLinks(view);
         view.members().forEach((group, members) -> {
@@ -64,8 +58,7 @@ public record FaultTolerance(
             }
             groups.add(new Quorum(group, members, lost, view.layout()));
         });
-        warnings.addAll(warnings(groups, view.layout()));
-        misplacedVote(groups.getFirst(), view).ifPresent(warnings::add);
+        warnings.addAll(placementWarnings(view));
         var weakest = Collections.min(
                 groups,
                 Comparator.comparingInt(Quorum::regions)
@@ -78,6 +71,16 @@ public record FaultTolerance(
                 weakest.name(),
                 weakest.describe(),
                 List.copyOf(warnings));
+    }
+
+    /** The warnings that do not depend on failures. The members of all groups must be known. */
+    static List<String> placementWarnings(ClusterView view) {
+        var groups = view.members().entrySet().stream()
+                .map(group -> new Quorum(group.getKey(), group.getValue(), List.of(), view.layout()))
+                .toList();
+        var warnings = warnings(groups, view.layout());
+        misplacedVote(groups.getFirst(), view).ifPresent(warnings::add);
+        return warnings;
     }
 
     private static List<String> blockedLinks(ClusterView view) {
@@ -97,7 +100,7 @@ public record FaultTolerance(
     }
 
     /** The members that do not count, those with the most blocked links first, until all others are connected. */
-    private static List<String> disconnected(ClusterView view, List<String> members) {
+    static List<String> disconnected(ClusterView view, List<String> members) {
         var links = new ArrayList<List<String>>();
         view.nodes()
                 .forEach(from -> from.blocked()
@@ -128,14 +131,13 @@ public record FaultTolerance(
                 view,
                 node -> node.state() == PeerState.ALIVE
                         && (node.standing() == MembershipState.SPARE || node.standing() == MembershipState.DATA));
-        var current = coordination.withoutFailures();
         for (var domain : Domain.values()) {
             for (var candidate : candidates) {
-                for (var voter : current.members().reversed()) {
-                    if (current.replacing(voter, candidate).tolerated(domain) > current.tolerated(domain)) {
+                for (var voter : coordination.members().reversed()) {
+                    if (coordination.replacing(voter, candidate).tolerated(domain) > coordination.tolerated(domain)) {
                         return Optional.of(
                                 "%s would survive the loss of more %ss if %s had the vote of %s; if this persists, remove %4$s and add it again"
-                                        .formatted(current.name(), domain.word(), candidate, voter));
+                                        .formatted(coordination.name(), domain.word(), candidate, voter));
                     }
                 }
             }
@@ -169,7 +171,7 @@ public record FaultTolerance(
             var unlabelled = domain.unlabelled(nodes, layout);
             if (unlabelled.isEmpty() && domain.partition(nodes, layout).size() >= DOMAINS_MIN) {
                 groups.stream()
-                        .filter(group -> group.withoutFailures().tolerated(domain) == 0)
+                        .filter(group -> group.tolerated(domain) == 0)
                         .findFirst()
                         .ifPresent(group -> warnings.add(group.name() + " does not survive the loss of a "
                                 + domain.word() + "; " + remedy(group, domain)));
@@ -225,10 +227,6 @@ public record FaultTolerance(
     }
 
     private record Quorum(String name, List<String> members, List<String> failed, ClusterLayout layout) {
-
-        Quorum withoutFailures() {
-            return new Quorum(name, members, List.of(), layout);
-        }
 
         Quorum replacing(String member, String other) {
             return new Quorum(

@@ -14,10 +14,12 @@ public interface NodeChannels {
         CAPACITY(-3),
         /** Requires {@link io.holdfast.core.FeatureBound#SCHEDULES}. */
         CLOCK(-4),
-        /** This and the following channels require {@link io.holdfast.core.FeatureBound#ISOLATION}. */
+        /** This and the next two channels require {@link io.holdfast.core.FeatureBound#ISOLATION}. */
         RECEIVE_WAITERS(-5),
         CONSUMERS(-6),
-        QUEUE_RANKING(-7);
+        QUEUE_RANKING(-7),
+        /** Requires {@link io.holdfast.core.FeatureBound#DIAGNOSIS}. */
+        DIAGNOSIS(-8);
 
         private final byte tag;
 

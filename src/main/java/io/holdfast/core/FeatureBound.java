@@ -56,6 +56,9 @@ public interface FeatureBound {
     /** The level whose greetings identify their process and report links. Each pair of nodes uses that if both can. */
     int LINK_REPORTS = 8;
 
+    /** The level whose nodes contribute their findings to the diagnosis. */
+    int DIAGNOSIS = 8;
+
     /** The highest feature level that this version supports. */
     int CURRENT = PREFETCH;
 

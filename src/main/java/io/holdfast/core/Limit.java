@@ -2,7 +2,7 @@ package io.holdfast.core;
 
 /**
  * Declares everything that grows with use or uptime. Its owner reports the usage and the maximum to a {@link
- * UsageReport}, from which the metrics, the alert, {@code holdfast doctor} and the console are derived. Each constant
+ * UsageReport}, from which the metrics, the capacity report and the findings are derived. Each constant
  * has a row in docs/reference/limits.md.
  */
 public enum Limit {

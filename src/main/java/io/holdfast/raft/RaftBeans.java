@@ -17,6 +17,8 @@ import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Primitive;
 import io.holdfast.core.UsageSource;
+import io.holdfast.diagnosis.DiagnosisProperties;
+import io.holdfast.diagnosis.FindingSource;
 import io.holdfast.raft.config.ClusterProperties;
 import io.holdfast.raft.config.ConsensusProperties;
 import io.holdfast.raft.config.GroupProperties;
@@ -165,6 +167,11 @@ class RaftBeans {
                                 membership.conflicts().errors().stream()))
                         : null);
         return raftNode.survey();
+    }
+
+    @Bean
+    FindingSource nodeFindings(RaftNode raftNode, NodeFigures.Settings settings, DiagnosisProperties thresholds) {
+        return new NodeFindings(raftNode, settings.errors(), thresholds);
     }
 
     @Bean

@@ -277,6 +277,10 @@ final class RaftNode {
                 : group.leader();
     }
 
+    NodeState state() {
+        return participation.state();
+    }
+
     boolean isSpare() {
         return participation.state() instanceof NodeState.Spare;
     }

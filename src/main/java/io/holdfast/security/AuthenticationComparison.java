@@ -3,11 +3,9 @@ package io.holdfast.security;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.NodeStatus;
 import io.holdfast.cluster.NodeSurvey;
+import io.holdfast.cluster.SurveyFindings;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +29,7 @@ final class AuthenticationComparison {
     }
 
     void compare() {
-        var open = openNodes(survey.ask(coordinationGroup.view().nodes().stream()
+        var open = SurveyFindings.openNodes(survey.ask(coordinationGroup.view().nodes().stream()
                 .map(NodeStatus::member)
                 .toList()));
         if (!open.isEmpty() && !open.equals(reported)) {
@@ -41,22 +39,5 @@ final class AuthenticationComparison {
                     String.join(", ", open));
         }
         reported = open;
-    }
-
-    /** The nodes without authentication; empty unless at least one node requires it. */
-    static List<String> openNodes(Map<String, NodeSurvey.Reply> replies) {
-        var open = new ArrayList<String>();
-        boolean anyRequires = false;
-        for (var reply : new TreeMap<>(replies).entrySet()) {
-            var settings = reply.getValue() instanceof NodeSurvey.Reply.Answered answered
-                    ? answered.figures().settings()
-                    : null;
-            if (settings != null && settings.authenticationRequired()) {
-                anyRequires = true;
-            } else if (settings != null) {
-                open.add(reply.getKey());
-            }
-        }
-        return anyRequires ? open : List.of();
     }
 }

@@ -95,7 +95,7 @@ final class OperationAccess {
             .row(READER, IN_BODY, "planDefinitions")
             .kind("cluster")
             .row(READER, ALL, "getClusterHistory", "getClusterCapacity")
-            .row(READER, NONE, "getCluster", "getPlacement")
+            .row(READER, NONE, "getCluster", "getClusterDiagnosis", "getPlacement")
             .row(OPERATOR, ALL, "removeNode", "verifyCluster", "setPlacement")
             .row(ADMIN, ALL, "getBackup", "getClusterLoad")
             .kind("key")

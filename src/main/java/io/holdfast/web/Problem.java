@@ -6,12 +6,17 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
+import org.springframework.web.context.request.RequestAttributes;
+import org.springframework.web.context.request.RequestContextHolder;
 
 /**
  * An error response as {@code application/problem+json} (RFC 9457): what is wrong, what to do next, and the fields needed to do
  * it.
  */
 public final class Problem {
+
+    /** The request attribute with the {@link ProblemType} of the response, for the metrics. */
+    public static final String SENT = Problem.class.getName();
 
     private final ProblemType type;
     private final String detail;
@@ -76,6 +81,10 @@ public final class Problem {
 
     /** Converts this problem to a controller response. */
     public ResponseEntity<Object> answer(String instance) {
+        var request = RequestContextHolder.getRequestAttributes();
+        if (request != null) {
+            request.setAttribute(SENT, type, RequestAttributes.SCOPE_REQUEST);
+        }
         return ResponseEntity.status(type.status())
                 .headers(headers)
                 .contentType(MediaType.APPLICATION_PROBLEM_JSON)

@@ -73,7 +73,8 @@ final class Packages {
             Map.entry("wire", Set.of("core", SESSION, "replica")),
             Map.entry("store", Set.of("core")),
             Map.entry("concurrent", Set.of()),
-            Map.entry("cluster", Set.of("core", "concurrent")),
+            Map.entry("diagnosis", Set.of("core")),
+            Map.entry("cluster", Set.of("core", "concurrent", "diagnosis")),
             Map.entry("placement", Set.of()),
             Map.entry("tls", Set.of()),
             Map.entry("redis", Set.of()),
@@ -83,6 +84,7 @@ final class Packages {
             Map.entry("web.event", Set.of("core", "cluster", "web", "web.routing")),
             Map.entry("web.openapi", Set.of("web", "web.event", "web.routing")),
             Map.entry("web.history", Set.of("core", "cluster", "web", "web.openapi")),
+            Map.entry("web.diagnosis", Set.of("core", "cluster", "web", "web.openapi")),
             Map.entry("web.admin", Set.of("core", "cluster", "web", "web.openapi", "web.routing")),
             Map.entry("web.server", Set.of("core", "cluster", "tls", "web", "web.event", "web.openapi", "web.routing")),
             Map.entry("security", Set.of("core", "cluster", "web", "web.routing")),
@@ -162,7 +164,8 @@ final class Packages {
         var declared = declaredImports(folder);
         return declared == null || !declared.contains("cluster")
                 ? declared
-                : Stream.concat(declared.stream(), Stream.of("concurrent")).collect(Collectors.toSet());
+                : Stream.concat(declared.stream(), Stream.of("concurrent", "diagnosis"))
+                        .collect(Collectors.toSet());
     }
 
     private @Nullable Set<String> declaredImports(String folder) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.cluster.NodeFigures;
 import io.holdfast.cluster.NodeSurvey;
+import io.holdfast.cluster.SurveyFindings;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.web.AccessProperties;
 import java.io.IOException;
@@ -51,10 +52,10 @@ class AuthenticationRecordTest {
 
     @Test
     void nodesWithoutAuthenticationAreFoundIfAnotherRequiresIt() {
-        assertThat(AuthenticationComparison.openNodes(
+        assertThat(SurveyFindings.openNodes(
                         Map.of("n1", reply(true), "n2", new NodeSurvey.Reply.NoAnswer(), "n3", reply(false))))
                 .containsExactly("n3");
-        assertThat(AuthenticationComparison.openNodes(Map.of("n1", reply(false), "n2", reply(false))))
+        assertThat(SurveyFindings.openNodes(Map.of("n1", reply(false), "n2", reply(false))))
                 .isEmpty();
     }
 

@@ -9,6 +9,7 @@ import io.holdfast.cluster.CircuitBreakers;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.DataGroups;
 import io.holdfast.concurrent.PeriodicTask;
+import io.holdfast.diagnosis.FindingSource;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -67,6 +68,16 @@ class WriteBackConfiguration {
     @Bean
     PeriodicTask cacheWriteBackTask(WriteBack writeBack) {
         return PeriodicTask.selfPaced("cache-write-back", WriteBack.PAUSE_AFTER_FAILURE, writeBack::run);
+    }
+
+    @Bean
+    FindingSource cacheStoreFindings(
+            CoordinationGroup coordinationGroup, WriteBack writeBack, RedisBackingStore backing) {
+        return () -> {
+            var write = writeBack.writeBackFailure();
+            return StoreFindings.of(
+                    coordinationGroup.node(), write.kind() == Kind.NONE ? backing.lookupFailure() : write);
+        };
     }
 
     /** Always up: acknowledged changes are in the log, and entries that the cluster has can be read without Redis. */

@@ -9,6 +9,7 @@ import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.QueueMirrorControl;
 import io.holdfast.concurrent.PeriodicTask;
+import io.holdfast.diagnosis.FindingSource;
 import io.holdfast.redis.RedisCalls;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -69,6 +70,11 @@ class MirrorConfiguration {
     @Bean
     PeriodicTask queueMirrorTask(MirrorWorker worker) {
         return PeriodicTask.selfPaced("queue-mirror", MirrorWorker.PAUSE_AFTER_FAILURE, worker::run);
+    }
+
+    @Bean
+    FindingSource mirrorFindings(CoordinationGroup coordinationGroup, MirrorWorker worker) {
+        return () -> MirrorFindings.of(coordinationGroup.node(), worker.view());
     }
 
     /** Always up, because no guarantee of a node depends on the mirror. */

@@ -65,7 +65,7 @@ class ScheduleConfiguration {
         return row.status().isSkipping() || latenessMillis(row, clock) > QueueMeters.PAUSE.toMillis();
     }
 
-    private static long latenessMillis(ScheduleRow row, InstantSource clock) {
+    static long latenessMillis(ScheduleRow row, InstantSource clock) {
         return row.status().paused()
                 ? 0
                 : Math.max(0, clock.millis() - row.status().due());

@@ -132,6 +132,11 @@ public final class DiskLimit implements UsageSource {
         return space.leftBytes();
     }
 
+    /** The free space below which requests that add data are rejected. */
+    public long reserveBytes() {
+        return space.reserveBytes();
+    }
+
     /** The size of the volume; 0 if that is unknown. */
     public long totalBytes() {
         return dataDir.toFile().getTotalSpace();

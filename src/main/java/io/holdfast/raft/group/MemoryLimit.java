@@ -210,7 +210,7 @@ public final class MemoryLimit implements StateMemory, UsageSource {
 
     private void updateFull(UsageTally tally) {
         var nodes = new HashSet<String>();
-        for (var node : reaching(MemoryShares.SHARED_PERCENT)) {
+        for (var node : fullNodes()) {
             nodes.add(node.node());
             if (!full.contains(node.node())) {
                 LOG.warn(
@@ -228,6 +228,11 @@ public final class MemoryLimit implements StateMemory, UsageSource {
     /** The capacity that this node reports to the others. */
     public PeerResponse.Capacity own() {
         return new PeerResponse.Capacity(peerDirectory.self().node(), usedBytes, maxBytes, disk.get());
+    }
+
+    /** The nodes that lack the memory for some requests, as far as this one knows. */
+    public List<PeerResponse.Capacity> fullNodes() {
+        return reaching(MemoryShares.SHARED_PERCENT);
     }
 
     /** Whether any node lacks the memory for some requests, as far as this one knows. */

@@ -1,5 +1,8 @@
 package io.holdfast.raft.membership;
 
+import io.holdfast.diagnosis.Finding;
+import io.holdfast.diagnosis.FindingCode;
+import io.holdfast.diagnosis.FindingSubject;
 import io.holdfast.raft.config.ClusterProperties;
 import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.peer.GreetingMessage;
@@ -35,6 +38,9 @@ public final class ClusterConflicts {
     private static final Duration NOTICE_VALIDITY = Duration.ofSeconds(10);
     private static final Logger LOG = LoggerFactory.getLogger(ClusterConflicts.class);
 
+    /** @param message of the form "cause; remedy" */
+    private record Conflict(FindingCode code, FindingSubject subject, String message) {}
+
     private final ClusterProperties cluster;
     private final PeerDirectory peerDirectory;
     private final Supplier<Identity> identity;
@@ -44,10 +50,10 @@ public final class ClusterConflicts {
     private final Path marker;
 
     /** A description of each known node that belongs to another cluster. */
-    private final Map<String, String> errors = new ConcurrentHashMap<>();
+    private final Map<String, Conflict> errors = new ConcurrentHashMap<>();
 
-    /** When each passing conflict was last observed, by its description. */
-    private final Map<String, Long> notices = new ConcurrentHashMap<>();
+    /** When each passing conflict was last observed. */
+    private final Map<Conflict, Long> notices = new ConcurrentHashMap<>();
 
     private volatile String restoredFrom = "";
 
@@ -79,17 +85,28 @@ public final class ClusterConflicts {
 
     /** The unresolved conflicts, each with its remedy. */
     public List<String> errors() {
-        errors.keySet().removeIf(node -> peerDirectory.node(node) == null);
-        dropOldNotices();
-        return Stream.concat(errors.values().stream(), notices.keySet().stream())
-                .sorted()
+        return unresolved().map(Conflict::message).sorted().toList();
+    }
+
+    /** The same conflicts as findings. */
+    public List<Finding> findings() {
+        var introduction = peerDirectory.self().node() + " reports that ";
+        return unresolved()
+                .map(conflict ->
+                        Finding.ofMessage(conflict.code(), conflict.subject(), introduction, conflict.message()))
                 .toList();
     }
 
-    /** Logs a conflict, and reports it until it has not been observed for a while. */
-    void notice(String error) {
+    private Stream<Conflict> unresolved() {
+        errors.keySet().removeIf(node -> peerDirectory.node(node) == null);
         dropOldNotices();
-        if (notices.put(error, System.nanoTime()) == null) {
+        return Stream.concat(errors.values().stream(), notices.keySet().stream());
+    }
+
+    /** Logs a conflict, and reports it until it has not been observed for a while. */
+    void notice(FindingCode code, FindingSubject subject, String error) {
+        dropOldNotices();
+        if (notices.put(new Conflict(code, subject, error), System.nanoTime()) == null) {
             LOG.error(error);
         }
     }
@@ -100,8 +117,11 @@ public final class ClusterConflicts {
 
     /** Reports a leader of the cluster that this node has restored. Nodes up to 0.1.0-M4 do not stop by themselves. */
     void observeReplacedLeader(String address) {
-        notice("this cluster was restored from one that is still serving at " + address
-                + ", so both grant locks; stop all nodes of one of them");
+        notice(
+                FindingCode.CLUSTER_DUPLICATED,
+                FindingSubject.CLUSTER,
+                "this cluster was restored from one that is still serving at " + address
+                        + ", so both grant locks; stop all nodes of one of them");
     }
 
     /** Records whether a known node belongs to another cluster. */
@@ -124,7 +144,8 @@ public final class ClusterConflicts {
                                     other.clusterId(),
                                     cluster.name(),
                                     peerDirectory.self().address());
-            if (!error.equals(errors.put(other.node(), error))) {
+            var conflict = new Conflict(FindingCode.NODE_FOREIGN, FindingSubject.node(other.node()), error);
+            if (!conflict.equals(errors.put(other.node(), conflict))) {
                 LOG.error(error);
             }
         }

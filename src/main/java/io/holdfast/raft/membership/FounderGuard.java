@@ -1,5 +1,6 @@
 package io.holdfast.raft.membership;
 
+import io.holdfast.cluster.SurveyFindings;
 import io.holdfast.raft.config.ClusterProperties;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.NodeRegistry;
@@ -56,7 +57,7 @@ public final class FounderGuard {
                 || founders * 2 > nodeRegistry.currentVoters().size()) {
             return null;
         }
-        return "the cluster has outgrown holdfast.cluster.members, so this node could found a second cluster after a disk loss; set "
+        return SurveyFindings.OUTGROWN + ", so this node could found a second cluster after a disk loss; set "
                 + conflicts.joinSetting(peerDirectory.contactAddresses());
     }
 

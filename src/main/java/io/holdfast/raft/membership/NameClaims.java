@@ -1,5 +1,7 @@
 package io.holdfast.raft.membership;
 
+import io.holdfast.diagnosis.FindingCode;
+import io.holdfast.diagnosis.FindingSubject;
 import io.holdfast.raft.peer.GreetingMessage;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerResponse.NameTaken;
@@ -78,6 +80,8 @@ final class NameClaims {
 
     private NameTaken reject(GreetingMessage claimant, GreetingMessage holder) {
         conflicts.notice(
+                FindingCode.NODE_DUPLICATED,
+                FindingSubject.node(claimant.node()),
                 "a second process at %s claims the name %s, which is running at %s; stop it, and keep it from restarting"
                         .formatted(claimant.address(), claimant.node(), holder.address()));
         return new NameTaken(holder.address(), leadsCoordination.getAsBoolean());

@@ -7,7 +7,6 @@ import io.holdfast.cluster.LinkMonitor;
 import io.holdfast.cluster.ReplicaVerification.NodeReport;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -49,19 +48,12 @@ final class LayoutResponses {
     record RebalancingView(int groups, int remaining, List<MoveView> moves) {
 
         static RebalancingView of(ClusterView view) {
-            var members = new LinkedHashMap<>(view.members());
-            // The members of a remote group are unknown during an election.
-            members.replaceAll(
-                    (group, nodes) -> nodes.isEmpty() ? view.allotments().getOrDefault(group, nodes) : nodes);
-            var planned = view.layout().plannedNodes(members);
             var moves = new ArrayList<MoveView>();
-            members.forEach((group, nodes) -> {
-                var target = planned.getOrDefault(group, nodes);
-                if (!target.equals(nodes)) {
-                    moves.add(new MoveView(group, without(target, nodes), without(nodes, target)));
-                }
+            view.plannedMoves().forEach((group, target) -> {
+                var nodes = view.membersOrAssigned(group);
+                moves.add(new MoveView(group, without(target, nodes), without(nodes, target)));
             });
-            return new RebalancingView(members.size() - 1, moves.size(), moves);
+            return new RebalancingView(view.groups().size() - 1, moves.size(), moves);
         }
 
         private static List<String> without(List<String> nodes, List<String> excluded) {

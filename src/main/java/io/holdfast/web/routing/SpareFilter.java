@@ -1,6 +1,7 @@
 package io.holdfast.web.routing;
 
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.PeerState;
 import io.holdfast.web.Api;
 import io.holdfast.web.ProblemException;
 import jakarta.servlet.DispatcherType;
@@ -16,12 +17,14 @@ import org.springframework.http.MediaType;
 /**
  * Forwards every API request to the leader while this node is a spare, which has no state, not even API keys. The
  * filter therefore runs before authentication, and the leader checks the request's credentials. The cluster status is
- * served locally.
+ * served locally, and so is the diagnosis while no leader responds.
  */
 public final class SpareFilter extends HttpFilter {
 
     private static final long serialVersionUID = 1L;
     private static final String CLUSTER = Api.V1 + "/cluster";
+
+    private static final String DIAGNOSIS = CLUSTER + "/diagnosis";
 
     /** A backup is too large to be buffered in memory, as forwarded responses are. */
     private static final String BACKUP = Api.V1 + "/backup";
@@ -50,7 +53,7 @@ public final class SpareFilter extends HttpFilter {
         boolean isOwn = request.getDispatcherType() == DispatcherType.ERROR
                 || !path.startsWith(Api.V1 + '/')
                 || (path.equals(CLUSTER) && request.getMethod().equals("GET"));
-        if (isOwn || !coordinationGroup.isSpare()) {
+        if (isOwn || !coordinationGroup.isSpare() || (path.equals(DIAGNOSIS) && !reachesLeader())) {
             chain.doFilter(request, response);
         } else if (RoutingFilter.isMutation(request)) {
             try (var share = loadLimit.share()) {
@@ -69,6 +72,11 @@ public final class SpareFilter extends HttpFilter {
         } else {
             routing.ask(request, response);
         }
+    }
+
+    private boolean reachesLeader() {
+        var leader = coordinationGroup.leader();
+        return leader != null && coordinationGroup.view().statusOf(leader).state() == PeerState.ALIVE;
     }
 
     private static boolean isStream(HttpServletRequest request) {

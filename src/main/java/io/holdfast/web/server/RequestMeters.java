@@ -1,6 +1,9 @@
 package io.holdfast.web.server;
 
 import io.holdfast.web.Api;
+import io.holdfast.web.Problem;
+import io.holdfast.web.ProblemType;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import jakarta.servlet.http.HttpServletRequest;
@@ -20,6 +23,7 @@ public final class RequestMeters {
 
     private final MeterRegistry meters;
     private final ConcurrentMap<Kind, Timer> timers = new ConcurrentHashMap<>();
+    private final ConcurrentMap<String, Counter> failures = new ConcurrentHashMap<>();
 
     public RequestMeters(MeterRegistry meters) {
         this.meters = meters;
@@ -29,6 +33,16 @@ public final class RequestMeters {
         int status = response.getStatus();
         var kind = new Kind(method(request), uri(request, response, status), status);
         timers.computeIfAbsent(kind, this::timer).record(nanos, TimeUnit.NANOSECONDS);
+        if ((status == 429 || status >= 500) && request.getAttribute(Problem.SENT) instanceof ProblemType problem) {
+            failures.computeIfAbsent(problem.code(), this::counter).increment();
+        }
+    }
+
+    private Counter counter(String code) {
+        return Counter.builder("holdfast.problems")
+                .description("Responses with the status 429 or 5xx that this node has produced, by problem code")
+                .tag("code", code)
+                .register(meters);
     }
 
     private Timer timer(Kind kind) {

@@ -1,0 +1,33 @@
+package io.holdfast.web.diagnosis;
+
+import io.holdfast.concurrent.PeriodicTask;
+import io.holdfast.diagnosis.DiagnosisProperties;
+import io.holdfast.diagnosis.FindingSource;
+import io.holdfast.web.openapi.ApiDocs;
+import io.holdfast.web.openapi.OperationDocs;
+import java.util.List;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Examines this node periodically, and describes the diagnosis in the OpenAPI document. */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(DiagnosisProperties.class)
+class DiagnosisConfiguration {
+
+    @Bean
+    NodeExaminer nodeExaminer(List<FindingSource> sources, DiagnosisProperties thresholds) {
+        return new NodeExaminer(sources, thresholds);
+    }
+
+    @Bean
+    PeriodicTask findingObservation(ClusterDiagnosis diagnosis) {
+        return new PeriodicTask("findings", NodeExaminer.INTERVAL, diagnosis::observe);
+    }
+
+    @Bean
+    ApiDocs diagnosisDocs() {
+        return ApiDocs.of(
+                OperationDocs.of("getClusterDiagnosis", DiagnosisView.class).needsNoMajority());
+    }
+}
