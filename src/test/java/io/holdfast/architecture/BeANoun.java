@@ -10,7 +10,7 @@ import java.util.Set;
 final class BeANoun extends ArchCondition<JavaClass> {
 
     /** Established technical terms that look like participles. */
-    private static final Set<String> NOUNS = Set.of("Mapping", "Routing", "Paging", "Draining", "Feed");
+    private static final Set<String> NOUNS = Set.of("Mapping", "Routing", "Paging", "Draining", "Feed", "Finding");
 
     BeANoun() {
         super("be called by a noun of the field, not by a participle");

@@ -43,6 +43,7 @@ public final class ApiStory {
             "getCaller",
             "getCluster",
             "getClusterCapacity",
+            "getClusterDiagnosis",
             "getClusterHistory",
             "getClusterLoad",
             "getPlacement",

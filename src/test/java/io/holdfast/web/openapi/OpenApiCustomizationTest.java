@@ -63,7 +63,7 @@ class OpenApiCustomizationTest {
     void operationIdsAreUnique() {
         var ids = operations().stream().map(Operation::id).toList();
 
-        assertThat(ids).hasSize(135).doesNotHaveDuplicates().allMatch(id -> id.matches("[a-z][A-Za-z]+"));
+        assertThat(ids).hasSize(136).doesNotHaveDuplicates().allMatch(id -> id.matches("[a-z][A-Za-z]+"));
     }
 
     @Test
