@@ -39,6 +39,7 @@ final class Bench {
                 case "backlog" -> verdict(new BacklogBench(options, System.out).run());
                 case "growth", "waiters" -> verdict(new GrowthBench(options, System.out).run());
                 case "search" -> verdict(new SearchBench(options, System.out).run());
+                case "diagnosis" -> verdict(new DiagnosisBench(options, System.out).run());
                 case "holds" -> verdict(new HoldsBench(options, System.out).run());
                 case "cache" -> verdict(new CacheBench(options, System.out).run());
                 case "backup" -> verdict(new BackupBench(options, System.out).run());

@@ -64,6 +64,7 @@ final class BenchOptions {
             "backlog",
             "waiters",
             "search",
+            "diagnosis",
             "holds",
             "cache",
             "backup",

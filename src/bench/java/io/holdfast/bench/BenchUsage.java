@@ -34,7 +34,7 @@ final class BenchUsage {
                                       by default with --warmup 1s --measure 3s --burn-in 3m), waiters (growth of
                                       waiters only), backlog (fill a long queue, restart the nodes, and
                                       drain it), holds (100,000 locks of 10,000 sessions),
-                                      search (search and sort 10,000 queues),
+                                      search (search and sort 10,000 queues), diagnosis (of 10,000 queues),
                                       cache (hits, a mix of reads and writes, write latency),
                                       backup (impact of a 1 GB backup on clients, and restore time),
                                       schedules (lateness of one schedule, and of 10,000 at once),
