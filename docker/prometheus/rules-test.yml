@@ -791,3 +791,35 @@ tests:
             exp_annotations:
               summary: API keys of c expire soon and have no successor
               runbook: docs/operate/alerts.md#holdfastkeyexpiring
+
+  - name: findings without an alert of their own raise one alert for each code
+    interval: 15s
+    input_series:
+      - series: holdfast_findings{job="holdfast", holdfast_cluster="c", node="n1", code="link-blocked", severity="warning"}
+        values: 1x30 0x10
+      - series: holdfast_findings{job="holdfast", holdfast_cluster="c", node="n2", code="link-blocked", severity="warning"}
+        values: 1x30 0x10
+      - series: holdfast_findings{job="holdfast", holdfast_cluster="c", node="n1", code="memory-full", severity="critical"}
+        values: 1x30 0x10
+      - series: holdfast_findings{job="holdfast", holdfast_cluster="c", node="n1", code="dead-letters", severity="warning"}
+        values: 3x40
+      - series: holdfast_findings{job="holdfast", holdfast_cluster="c", node="n1", code="queue-paused", severity="note"}
+        values: 1x40
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: HoldfastFinding
+        exp_alerts: []
+      - eval_time: 6m
+        alertname: HoldfastFinding
+        exp_alerts:
+          - exp_labels: {severity: warning, holdfast_cluster: c, code: link-blocked}
+            exp_annotations:
+              summary: c has the finding link-blocked; run holdfast doctor
+              runbook: docs/operate/alerts.md#holdfastfinding
+          - exp_labels: {severity: critical, holdfast_cluster: c, code: memory-full}
+            exp_annotations:
+              summary: c has the finding memory-full; run holdfast doctor
+              runbook: docs/operate/alerts.md#holdfastfinding
+      - eval_time: 9m
+        alertname: HoldfastFinding
+        exp_alerts: []

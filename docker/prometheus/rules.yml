@@ -4,6 +4,19 @@
 groups:
   - name: holdfast-cluster
     rules:
+      # Notes need no action, and the listed codes have alerts of their own. Each node reports the whole cluster.
+      - alert: HoldfastFinding
+        expr: >-
+          max by (holdfast_cluster, code, severity) (holdfast_findings{job="holdfast", severity!="note",
+          code!~"node-down|node-lagging|majority-lost|no-leader|replica-diverged|replica-disputed|data-quarantined",
+          code!~"disk-full|disk-low|heap-low|files-low|limit-near|certificate-expiring|key-expiring|lock-waiters",
+          code!~"queue-full|queue-almost-full|dead-letters|queue-backlog-old|message-group-stuck",
+          code!~"schedule-skipping|schedule-late|mirror-foreign|mirror-incomplete|write-back-stalled"}) > 0
+        for: 5m
+        annotations:
+          summary: "{{ $labels.holdfast_cluster }} has the finding {{ $labels.code }}; run holdfast doctor"
+          runbook: docs/operate/alerts.md#holdfastfinding
+
       - alert: HoldfastNotScraped
         expr: absent(up{job="holdfast"})
         for: 5m

@@ -137,7 +137,11 @@ class MonitoringFilesTest {
 
         assertThat(alerts).isNotEmpty().allSatisfy(alert -> {
             var name = alert.at("alert").text();
-            assertThat(alert.at("labels.severity").text()).isIn("critical", "warning", "info");
+            if (alert.at("labels").isThere()) {
+                assertThat(alert.at("labels.severity").text()).isIn("critical", "warning", "info");
+            } else {
+                assertThat(alert.at("expr").text()).as(name).containsPattern("^max by \\([^)]*severity\\)");
+            }
             assertThat(alert.at("annotations.summary").text()).isNotBlank();
             assertThat(alert.at("annotations.runbook").text()).isEqualTo(RUNBOOK + "#" + name.toLowerCase(Locale.ROOT));
         });
