@@ -1,11 +1,13 @@
 # Parsing and validation of options and arguments.
 
-# Parses the options that all commands share; sets REST to the remaining arguments, and GIVEN to the last option, if any.
+# Parses the options that all commands share. Sets REST to the remaining arguments, GIVEN to the last option, if any, and
+# CONNECTION to the options with which another command reaches the same cluster.
 options() {
   local url="" key="" ca="" context="" reordered=""
   # Read by the launcher.
   # shellcheck disable=SC2034
   GIVEN=""
+  CONNECTION=()
   while [ $# -gt 0 ]; do
     case $1 in
       -h | --help | --version) break ;;
@@ -14,6 +16,7 @@ options() {
         [ -n "${2:-}" ] || misused "$1 needs a value"
         # shellcheck disable=SC2034
         GIVEN=$1
+        case $1 in -o | --output) ;; *) CONNECTION+=("$1" "$2") ;; esac
         case $1 in
           --context) context=$2 ;;
           --url) url=$2 ;;
@@ -33,6 +36,8 @@ options() {
     esac
   done
   REST=("$@")
+  # The variable may have been set for this command only.
+  if [ -z "$url$context" ] && [ -n "${HOLDFAST_URL:-}" ]; then CONNECTION+=(--url "$HOLDFAST_URL"); fi
   if [ -n "$context" ]; then
     [ -z "$url" ] || misused "use either --context or --url, not both"
     HOLDFAST_KEY="" HOLDFAST_CA=""
@@ -56,7 +61,7 @@ takes_value() { # option; whether SYNOPSIS shows it with a value
   case $SYNOPSIS in *"[$1 "[!\|]* | *" $1 "[[:upper:]]*) ;; *) return 1 ;; esac
 }
 
-# Moves the shared options in front of the command, and splits --name=value into two words. Sets REST.
+# Moves the shared options in front of the command. Sets REST.
 reorder_options() { # command and its arguments
   local name
   local -a shared=() own=("$1")
@@ -68,7 +73,7 @@ reorder_options() { # command and its arguments
   while [ $# -gt 0 ] && [ "$1" != -- ]; do
     name=${1%%=*}
     if [[ $name = --[a-z]* ]] && takes_value "$name"; then
-      if [ "$name" != "$1" ]; then own+=("$name" "${1#*=}"); elif [ $# -gt 1 ]; then own+=("$1" "$2"); shift; else own+=("$1"); fi
+      if [ "$name" = "$1" ] && [ $# -gt 1 ]; then own+=("$1" "$2"); shift; else own+=("$1"); fi
     else
       case $name in
         --output | --context | --url | --key-file | --ca)
@@ -82,10 +87,24 @@ reorder_options() { # command and its arguments
   REST=(${shared[@]+"${shared[@]}"} "${own[@]}" "$@")
 }
 
-# Validates a command's options against its help text, so that an unknown option is never mistaken for a name.
+# Splits --name=value into two words, and sets REST. Done earlier, this would turn a value such as --help or -o into an option.
+split_option_values() { # command and its arguments
+  read_synopsis "$@"
+  REST=()
+  while [ $# -gt 0 ] && [ "$1" != -- ]; do
+    if [[ $1 != --[a-z]* ]] || ! takes_value "${1%%=*}"; then REST+=("$1")
+    elif [[ $1 = *=* ]]; then REST+=("${1%%=*}" "${1#*=}")
+    elif [ $# -gt 1 ]; then REST+=("$1" "$2"); shift
+    else REST+=("$1")
+    fi
+    shift
+  done
+  REST+=("$@")
+}
+
+# Validates a command's options against its help text in SYNOPSIS, so that an unknown option is never mistaken for a name.
 check_options() { # command and its arguments
   local word name=$1 is_value=""
-  read_synopsis "$@"
   [ -n "$SYNOPSIS" ] || return 0
   shift
   for word in "$@"; do

@@ -5,6 +5,7 @@ status() {
   ASKED=$(nodes_to_ask)
   fetch /cluster
   print_if_json || print_status
+  print_diagnosis_hint
   [ -n "$(member leader)" ] || exit "$UNREACHABLE"
 }
 
@@ -138,6 +139,14 @@ events() {
     fi
   done
   fail "no node responds"
+}
+
+replicas() { # fields...; prints a line for each replica of the cluster in ANSWER: its group, then these fields
+  local group index=0
+  for group in $(rows groups group); do
+    rows "groups.$index.replicas" "$@" | sed "s/^/$group$PART/"
+    index=$((index + 1))
+  done
 }
 
 # Prints a line for each replica with the verdict of the checks in STARTED; PENDING if its result is still to come.

@@ -1,9 +1,7 @@
-# The checks of the doctor command.
+# The doctor command, and the checks that only a client can make: addresses, certificates, clocks, its key and its version.
 
 RENEW="create a new one (holdfast certs) and replace the node's files, which it reloads automatically"
 RENEW_DAYS=14 # a certificate that is renewed automatically never gets this close to expiry
-SATURATED_MILLIS=600000 # shorter bursts need no action
-MEMORY_REJECTS_PERCENT=85 # the server rejects the largest consumers from here on
 
 check_ok() { say "ok    $*"; }
 check_warning() { say "warn  $*"; }
@@ -117,210 +115,32 @@ check_caller() { # checks the key's principal and the server's version
   esac
 }
 
-check_cluster() {
-  local node url state standing group leader members member alive=" " count up
-  call GET '/cluster?figures=true' "" 5
-  [ "$STATUS" = 200 ] || { check_failed "cannot read the cluster status ($(reason))"; return; }
+check_advertised_urls() { # of the cluster in ANSWER
+  local node state standing url
+  # A single node never redirects, so its client URL does not matter.
+  [ -n "$(member nodes.1.node)" ] || return 0
   while IFS=$PART read -r node state standing url; do
-    case $standing/$state in
-      REMOVED/*) continue ;;
-      */ALIVE) alive="$alive$node " ;;
-      *)
-        # check_topology reports a blocked link, and check_settings a node of another cluster.
-        if grep -qF " cannot connect to $node at " <<<"$ANSWER"; then alive="$alive$node "
-        elif ! grep -q "\"$node at [^ ]* belongs to another cluster" <<<"$ANSWER"; then
-          check_failed "$node is $state: the other nodes have lost contact with it; check its process, log and network"
-        fi
-        ;;
-    esac
-    case " $ASKED $CHECKED " in
-      *" ${url%/} "* | *" ${url%/}/ "*) ;;
-      *)
-        # A single node never redirects, so its client URL does not matter.
-        [ "$state" != ALIVE ] || [ -z "$(member nodes.1.node)" ] ||
-          check_node "$node at $url" "$url" "correct its URL in the member list, or set holdfast.routing=forward" "$(member forwarding)" || true
-        ;;
-    esac
+    if [ "$state" != ALIVE ] || [ "$standing" = REMOVED ]; then continue; fi
+    case " $CHECKED " in *" ${url%/} "* | *" ${url%/}/ "*) continue ;; esac
+    check_node "$node at $url" "$url" "correct its URL in the member list, or set holdfast.routing=forward" "$(member forwarding)" || true
   done < <(rows nodes node state standing client)
-  while IFS=$PART read -r group leader members; do
-    count=0 up=0
-    for member in $(say "$members" | tr ',' ' '); do
-      count=$((count + 1))
-      case $alive in *" $member "*) up=$((up + 1)) ;; esac
-    done
-    if [ "$count" -eq 0 ]; then
-      check_failed "this node does not know the members of $group yet: ask another node, or start the others"
-    elif [ $((up * 2)) -le "$count" ]; then
-      check_failed "$group has no majority, with $up of $count nodes: start the others; until then it answers 503"
-    elif [ -z "$leader" ]; then
-      check_failed "$group has no leader, though $up of $count nodes are alive: try again in a few seconds, then check the logs of the nodes"
-    else
-      check_ok "$group is led by $leader, with $up of $count nodes"
-    fi
-  done < <(rows groups group leader 'nodes.*')
-  check_replicas
-  check_settings
-  check_upgrade
-  check_topology
-  check_links
-  check_load
-  check_capacity
 }
 
-# Compares the builds of the nodes with each other, and their feature levels with the one that the cluster uses.
-check_upgrade() { # of the cluster in ANSWER
-  local agreed node standing missing version commit level build first="" differs="" notes="" highest=0 silent=""
-  agreed=$(member featureLevel)
-  [ -n "$agreed" ] || return 0 # an earlier version
-  while IFS=$PART read -r node standing missing version commit level; do
-    case $standing/$missing in
-      REMOVED/*) continue ;;
-      */NO_ANSWER) silent="$silent $node"; continue ;;
-      */EARLIER_VERSION) build="an earlier release" ;;
-      *) build="${version:-an unknown version} (commit ${commit:-unknown}, feature level $level)" ;;
-    esac
-    first=${first:-$build}
-    [ "$build" = "$first" ] || differs=yes
-    [ "${level:-0}" -le "$highest" ] || highest=$level
-    notes="${notes}note  $node runs $build"$'\n'
-  done < <(rows nodes node standing figuresMissing figures.version figures.commit figures.featureLevel)
-  if [ -n "$differs" ]; then
-    check_warning "an upgrade is unfinished: the nodes run different builds, and the cluster uses feature level $agreed; upgrade the remaining nodes"
-    printf '%s' "$notes"
-  elif [ "$agreed" -lt "$highest" ]; then
-    check_warning "an upgrade is unfinished: the cluster uses feature level $agreed until all nodes confirm $highest; start or remove nodes that are down"
-  elif [ -n "$first" ]; then
-    check_ok "all ${silent:+responding }nodes run $first"
-  fi
-  [ -z "$silent" ] || say "note  these nodes did not report their version:$silent"
+read_cluster() { # optional query; sets ANSWER, or fails the check
+  call GET "/cluster${1:-}" "" 5
+  [ "$STATUS" = 200 ] || { check_failed "cannot read the cluster status ($(reason))"; return 1; }
 }
 
-check_topology() { # of the cluster in ANSWER
-  local node standing region zone warning remedy item=0
-  while IFS=$PART read -r node standing region zone; do
-    case $standing/$region$zone in
-      REMOVED/*) ;;
-      DATA/* | EDGE/* | */?*) say "note  $node: $standing${region:+, region $region}${zone:+, zone $zone}" ;;
-    esac
-  done < <(rows nodes node standing region zone)
-  case $(member survives.nodes) in
-    '') ;;
-    0)
-      case $ANSWER in *' cannot connect to '*) remedy="repair the links" ;; *) remedy="start or add nodes" ;; esac
-      check_warning "the cluster cannot survive the loss of a node: $(member survives.reason); $remedy"
-      ;;
-    *) check_ok "the cluster survives the loss of $(member survives.summary)" ;;
-  esac
-  while warning=$(member "survives.warnings.$item") && [ -n "$warning" ]; do
-    case $warning in *' cannot connect to '*) check_failed "$warning" ;; *) check_warning "$warning" ;; esac
-    item=$((item + 1))
-  done
-  print_rebalancing | sed 's/^/note  /'
-}
-
-# Each node reports its own links. With an API key, only the nodes that the user specified are asked.
-check_links() { # of the cluster in ANSWER
-  local alive urls=$ASKED url node advice checked=" " unchecked=""
-  [ -n "$(member links)" ] || return 0
-  alive=$(rows nodes state standing node client | awk -F "$PART" '$1 == "ALIVE" && $2 != "REMOVED" { print $3, $4 }')
-  [ -n "${HOLDFAST_KEY:-}" ] || urls="$urls $(say "$alive" | cut -d ' ' -f 2)"
-  for url in $(say "$urls" | tr ' ' '\n' | sort -u); do
-    ANSWER=$(http -sf -m 5 --connect-timeout 2 --url "${url%/}/api/v1/cluster") || continue
-    node=$(member node)
-    case $checked in *" $node "*) continue ;; esac
-    checked="$checked$node "
-    advice=$(member links.advice)
-    [ -z "$advice" ] || check_warning "$node: $advice"
-  done
-  while read -r node url; do
-    case $checked in *" $node "*) ;; *) unchecked="$unchecked $node" ;; esac
-  done <<<"$alive"
-  [ -z "$unchecked" ] || say "note  the links of these nodes were not checked; add them to --url:$unchecked"
-}
-
-check_load() {
-  local group leader saturated
-  call GET /cluster/load "" 10
+check_cluster() {
+  read_cluster || return 0
+  check_advertised_urls
+  if read_diagnosis; then print_diagnosis; return; fi
   case $STATUS in
-    200) ;;
-    404) return 0 ;; # an earlier version
-    *) say "note  the load was not checked: $(reason)"; return ;;
+    # Earlier releases answer an unknown path with 403, except to an admin. A key that reads the status may read the diagnosis.
+    403 | 404) say "note  the server is too old to report a diagnosis, so only basic checks follow" ;;
+    *) check_failed "cannot read the diagnosis ($(reason)), so only basic checks follow" ;;
   esac
-  while IFS=$PART read -r group leader saturated; do
-    [ "${saturated:-0}" -ge "$SATURATED_MILLIS" ] || continue
-    format_duration "$saturated"
-    check_warning "$group has been saturated for $TIME: see $SELF load for the busiest resources, and check the disk and CPU of $leader"
-  done < <(rows groups group leader saturatedMillis)
-}
-
-check_capacity() {
-  local limit node unit used max percent warning consumer remedy usage first=yes
-  call GET /cluster/capacity "" 10
-  case $STATUS in
-    200) ;;
-    404) return 0 ;; # an earlier version
-    *) say "note  the limits were not checked: $(reason)"; return ;;
-  esac
-  while IFS=$PART read -r limit node unit used max percent warning consumer remedy; do
-    if [ "$unit" = bytes ]; then
-      format_size "$used"; used=$SIZE
-      format_size "$max"; max=$SIZE
-    fi
-    usage="$limit is $percent % used on $node ($used of $max${consumer:+; largest consumer: $consumer})"
-    if [ "$limit" = state-memory ] && [ "$percent" -ge "$MEMORY_REJECTS_PERCENT" ]; then
-      check_failed "$usage, so writes are rejected: remove data, or enlarge the heap"
-    elif [ "$warning" = true ]; then check_warning "$usage: it is reclaimed by $remedy"
-    elif [ -n "$first" ] || [ "$limit" = state-memory ]; then check_ok "${first:+no limit is near; }$usage"
-    fi
-    first=""
-  done < <(rows limits limit node unit used max percent warning consumer reclaimedBy)
-  node=$(member 'missing.*')
-  [ -z "$node" ] || say "note  these nodes did not report their limits: $node"
-}
-
-check_settings() { # of the nodes in ANSWER
-  local node required error index=0 item open="" any=""
-  while IFS=$PART read -r node required; do
-    case $required in true) any=yes ;; false) open="$open $node" ;; esac
-    item=0
-    while error=$(member "nodes.$index.figures.settingErrors.$item") && [ -n "$error" ]; do
-      case $error in
-        *'has outgrown holdfast.cluster.members'*) check_warning "$node: $error" ;;
-        *) check_failed "$node: $error" ;;
-      esac
-      item=$((item + 1))
-    done
-    index=$((index + 1))
-  done < <(rows nodes node figures.authenticationRequired)
-  for node in ${any:+$open}; do
-    check_failed "$node serves all data without a key, while other nodes require one: set holdfast.security.authentication=required there"
-  done
-}
-
-replicas() { # fields...; prints a line for each replica of the cluster in ANSWER: its group, then these fields
-  local group index=0
-  for group in $(rows groups group); do
-    rows "groups.$index.replicas" "$@" | sed "s/^/$group$PART/"
-    index=$((index + 1))
-  done
-}
-
-check_replicas() { # of the cluster in ANSWER
-  local group node verdict directory matching=0 all=0
-  while IFS=$PART read -r group node verdict; do
-    all=$((all + 1))
-    case $verdict in
-      MATCHING) matching=$((matching + 1)) ;;
-      DIVERGED | CONFLICTING)
-        check_failed "the replica of $group on $node is $verdict and out of service: the log of $node shows what blocks the rebuild" ;;
-      DISPUTED) check_failed "the replica of $group on $node is DISPUTED: replicas differ and none has a majority; start all nodes and run $SELF verify. If it remains, create the file diverged-$group in the data directory of the wrong node, restart it, then restart the correct one" ;;
-      *) say "note  the replica of $group on $node is $verdict: it has not been compared with a majority" ;;
-    esac
-  done < <(replicas node verdict)
-  [ "$matching" -eq 0 ] || check_ok "$matching of $all replicas match a majority of their group"
-  while IFS=$PART read -r node directory verdict; do
-    check_failed "$node was rebuilt because a replica was $verdict: find the cause, then delete $directory in its data directory"
-  done < <(rows quarantined node directory cause)
+  run_basic_checks
 }
 
 doctor() {

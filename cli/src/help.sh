@@ -127,7 +127,7 @@ Operation:
   holdfast regions list                    list the regions, and which of them are preferred for leaders
   holdfast regions prefer REGION...        place the leaders in these regions, in order of preference
   holdfast regions clear                   allow leaders in any region
-  holdfast doctor            check nodes, key, clocks, leaders, replicas, versions, zones, links and load, and suggest fixes
+  holdfast doctor            check addresses, certificates, clocks and the key, and show the cluster's findings with remedies
   holdfast verify            compare the whole state of all replicas, and wait for the verdicts
 
 Other:

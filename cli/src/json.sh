@@ -8,9 +8,10 @@ PART=$'\037'
 #   json values PATH...        prints a line for each path; it is empty if there is nothing, or null
 #   json rows LIST FIELD...    prints a line for each item of a list, with $PART between the fields
 #   json members               prints a line for each member of the outermost object: its name, and its value as JSON
+#   json items                 prints a line for each string of the outermost list; printf %b restores its control characters
 #
-# Numbers keep their digits, and objects and lists are printed as JSON. Control characters become spaces, so that a value never
-# spans lines and never moves the cursor of a terminal.
+# Numbers keep their digits, and objects and lists are printed as JSON. Control characters become spaces, except in items,
+# so that a value never spans lines and never moves the cursor of a terminal.
 json() {
   LC_ALL=C awk '
     function code(hex,    i, n) { # of four hexadecimal digits
@@ -18,7 +19,8 @@ json() {
       return n
     }
     function utf8(n) {
-      if (n < 32 || n >= 127 && n < 160) return " "
+      if (mode == "items" && (n < 32 || n == 92)) return sprintf("\\0%03o", n)
+      if (mode != "items" && (n < 32 || n >= 127 && n < 160)) return " "
       if (n < 128 || !bytes) return sprintf("%c", n)
       if (n < 2048) return sprintf("%c%c", 192 + int(n / 64), 128 + n % 64)
       if (n < 65536) return sprintf("%c%c%c", 224 + int(n / 4096), 128 + int(n / 64) % 64, 128 + n % 64)
@@ -37,7 +39,8 @@ json() {
             s = substr(s, 7)
           } else if (n >= 55296 && n < 57344) n = 65533 # unpaired surrogate
           out = out utf8(n)
-        } else out = out (index("bfnrt", c) ? " " : c)
+        } else if (mode == "items" && index("bfnrt\\", c)) out = out "\\" (c == "\\" ? "0134" : c)
+        else out = out (index("bfnrt", c) ? " " : c)
       }
       return out s
     }
@@ -69,6 +72,7 @@ json() {
       if (star in value) value[star] = value[star] "," text; else value[star] = text
       value[at] = text
       if (mode == "members" && depth == 1) print at "\037" source
+      if (mode == "items" && depth == 1) print text
     }
     function between(s,    i, c) { # the text between two strings
       for (i = 1; i <= length(s); i++) {
@@ -98,7 +102,7 @@ json() {
         s = part[++p]
         while (p < parts && match(part[p], /\\+$/) && RLENGTH % 2) s = s "\"" part[++p]
         position += length(s) + 2
-        gsub(/[\001-\037\177]|\302[\200-\237]/, " ", s)
+        if (mode != "items") gsub(/[\001-\037\177]|\302[\200-\237]/, " ", s)
         if (named) found(unescaped(s), "\"" s "\""); else key[depth] = unescaped(s)
       }
       if (mode == "values") for (i = 2; i <= last; i++) print value[wanted[i]]

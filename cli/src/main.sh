@@ -5,6 +5,8 @@ client() { # command and its arguments
   set -- "${REST[@]}"
   if [ "$1" != complete ]; then
     show_help_if_asked client_help "$@"
+    split_option_values "$@"
+    set -- "${REST[@]}"
     check_options "$@"
   fi
   case " $COMMANDS complete " in

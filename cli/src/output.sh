@@ -17,6 +17,35 @@ print_warnings() { # of ANSWER, on standard error
 # Whether to format for a person. In a pipe, commands keep the formats that scripts parse.
 is_for_reading() { [ "$OUTPUT" = table ] || { [ "$OUTPUT" = text ] && [ -t 1 ]; }; }
 
+# Matches a control character, a line or paragraph separator, or a change of text direction. Requires LC_ALL=C.
+UNPRINTABLE=$'[[:cntrl:]]|\302[\200-\237]|\342\200[\250-\256]|\342\201[\246-\251]'
+
+printable() { # text; prints it on one line, with a space for each unprintable character
+  local LC_ALL=C text=$1
+  while [[ $text =~ $UNPRINTABLE ]]; do text=${text//"${BASH_REMATCH[0]}"/ }; done
+  say "$text"
+}
+
+# Prints a text as one word for a shell. Backslashes stay outside the quotation marks, because fish interprets them inside.
+shell_word() { # text
+  local LC_ALL=C text=$1 special="$UNPRINTABLE|['\\\\]" found plain
+  case $text in
+    '') printf "''"; return ;;
+    =* | *[!A-Za-z0-9_./:=,@+-]*) ;;
+    *) printf '%s' "$text"; return ;;
+  esac
+  while [[ $text =~ $special ]]; do
+    found=${BASH_REMATCH[0]}
+    plain=${text%%"$found"*} text=${text#*"$found"}
+    [ -z "$plain" ] || printf "'%s'" "$plain"
+    case $found in
+      \' | \\) printf '\\%s' "$found" ;;
+      *) printf "\$'%s'" "$(printf '%s' "$found" | od -An -to1 | sed 's/ *\([0-7]\{3\}\) */\\\1/g')" ;;
+    esac
+  done
+  [ -z "$text" ] || printf "'%s'" "$text"
+}
+
 # Prints the $PART-separated rows from standard input as an aligned table. A very long cell shifts only its own row.
 columns() { # headings, if any...
   { [ $# -eq 0 ] || (IFS=$PART; printf '%s\n' "$*"); cat; } | LC_ALL=C awk -F "$PART" '

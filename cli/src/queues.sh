@@ -50,7 +50,7 @@ queue_consumers() {
 }
 
 queue_or_group() { # prints what a command with NAME and --group applies to
-  if [ -n "$(option --group)" ]; then say "the group $(option --group) of $NAME"; else say "$NAME"; fi
+  if [ -n "$(option --group)" ]; then printable "the group $(option --group) of $NAME"; else say "$NAME"; fi
 }
 
 queue_pause() {

@@ -7,7 +7,6 @@ import io.holdfast.fixture.Launcher;
 import io.holdfast.fixture.Launcher.Outcome;
 import io.holdfast.fixture.RecordingServer;
 import io.holdfast.fixture.RecordingServer.Request;
-import io.holdfast.testing.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -144,40 +143,6 @@ class CommandLineOperationsTest {
         node.answers(404, "{}");
 
         assertThat(run(command).output()).contains("the server does not support");
-    }
-
-    @Test
-    void doctorWarnsOfPlacementSlowLinksAndSaturationWithoutSendingTheKeyElsewhere() throws IOException {
-        try (var other = new RecordingServer()) {
-            var cluster = """
-                    {"node":"n1","links":{"advice":"n2 is too far"},"survives":{"nodes":1,"summary":"any one node","warnings":["a, b"]},
-                     "nodes":[{"node":"n1","state":"ALIVE","standing":"VOTER","client":"%s","zone":"a"},
-                              {"node":"n2","state":"ALIVE","standing":"EDGE","client":"%s"}]}""".formatted(node.url(), other.url());
-            node.answers(200, "")
-                    .answers(200, "{}")
-                    .answers(200, cluster)
-                    .answers(200, cluster)
-                    .answers(200, """
-                    {"groups":[{"group":"data-0","saturatedMillis":599999},{"group":"data-1","leader":"n1","saturatedMillis":600000}]}""");
-            launcher.set("HOLDFAST_KEY", "hf_secret");
-
-            var checked = run("doctor");
-
-            assertThat(checked.exitCode()).as(checked.output()).isZero();
-            assertThat(checked.output())
-                    .contains(
-                            "note  n1: VOTER, zone a\n",
-                            "note  n2: EDGE\n",
-                            "survives the loss of any one node\n",
-                            "warn  a, b\n",
-                            "warn  n1: n2 is too far\n",
-                            "add them to --url: n2\n",
-                            "warn  data-1 has been saturated for 10m")
-                    .doesNotContain("data-0");
-            assertThat(other.requests())
-                    .extracting(request -> request.header("Authorization"))
-                    .containsOnly("");
-        }
     }
 
     @Test
@@ -386,107 +351,6 @@ class CommandLineOperationsTest {
     @Test
     void revocationIsConfirmed() {
         assertThat(run("-o table keys revoke k1")).isEqualTo(new Outcome(0, "The key k1 was revoked.\n"));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"79, 0, 'ok    no limit is near; '", "80, 0, 'warn  '", "85, 1, 'WRONG '"})
-    void doctorNamesTheLargestConsumerAndAnExpiringKey(int percent, int exitCode, String prefix) {
-        node.answers(200, "")
-                .answers(200, "{\"remainingMillis\":259200000}")
-                .answers(200, "{}")
-                .answers(200, "{}")
-                .answers(200, """
-                {"limits":[{"limit":"state-memory","node":"n1","unit":"bytes","used":%s,"max":102400,"percent":%s,
-                            "warning":%s,"consumer":"cache users","reclaimedBy":"eviction"},
-                           {"limit":"events","percent":100,"warning":false}],"missing":["n3"]}""".formatted(percent * 1_024, percent, percent >= 80));
-
-        var checked = run("doctor");
-
-        assertThat(checked.exitCode()).as(checked.output()).isEqualTo(exitCode);
-        assertThat(checked.output())
-                .contains(
-                        prefix + "state-memory is " + percent + " % used on n1",
-                        "KiB of 100 KiB; largest consumer: cache users)",
-                        "did not report their limits: n3",
-                        "warn  your key expires in 3d")
-                .doesNotContain("events");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"200, is not ready", "503, has stopped serving"})
-    void doctorFailsForANodeThatIsNotReady(int liveness, String expected) {
-        node.answers(503, "").answers(liveness, "");
-
-        var checked = run("doctor");
-
-        assertThat(checked.exitCode()).isNotZero();
-        assertThat(checked.output()).contains("WRONG " + node.url() + " " + expected);
-    }
-
-    @Test
-    void doctorNamesAForeignNodeInsteadOfLostContact() {
-        node.answers(200, "").answers(200, "{}").answers(200, """
-                {"nodes":[{"node":"n2","state":"FAILED","figures":{"settingErrors":["n2 at b:7080 belongs to another cluster"]}}]}""");
-
-        assertThat(run("doctor").output()).contains("another cluster").doesNotContain("lost contact");
-    }
-
-    @Test
-    void doctorNamesABlockedLinkInsteadOfLostContact() {
-        node.answers(200, "").answers(200, "{}").answers(200, """
-                {"nodes":[{"node":"n3","state":"FAILED"}],
-                 "survives":{"nodes":0,"reason":"r","warnings":["n1 cannot connect to n3 at c:7080"]}}""");
-
-        assertThat(run("doctor").output())
-                .contains("WRONG n1 cannot connect to n3 at c:7080", "repair the links")
-                .doesNotContain("lost contact");
-    }
-
-    @Test
-    void doctorFailsIfTheServerHasAnotherFeatureLevel() {
-        node.answers(200, "").answers(200, "{\"featureLevel\":99}");
-
-        var checked = run("doctor");
-
-        assertThat(checked.exitCode()).isOne();
-        assertThat(checked.output()).contains("but the server has 99: download");
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            5 | "figures":{"version":"1","commit":"a","featureLevel":5} | false | all nodes run 1 (commit a, feature level 5)
-            5 | "figures":{"version":"1","featureLevel":5}              | true  | n2 runs 1 (commit unknown, feature level 5)
-            4 | "figures":{"version":"1","commit":"a","featureLevel":4} | true  | n2 runs 1 (commit a, feature level 4)
-            1 | "figuresMissing":"EARLIER_VERSION"                      | true  | n2 runs an earlier release
-            4 | "figuresMissing":"NO_ANSWER"                            | true  | uses feature level 4 until all nodes confirm 5
-            5 | "figuresMissing":"NO_ANSWER"                            | false | did not report their version: n2
-            5 | "standing":"REMOVED"                                    | false | all nodes run 1
-            """)
-    void doctorWarnsOfAnUnfinishedUpgrade(int agreed, String second, boolean unfinished, String expected) {
-        node.answers(200, "").answers(200, "{}").answers(200, """
-                {"featureLevel":%s,"nodes":[
-                 {"node":"n1","state":"ALIVE","client":"%s","figures":{"version":"1","commit":"a","featureLevel":5}},
-                 {"node":"n2","state":"ALIVE","client":"%s",%s}]}""".formatted(agreed, node.url(), node.url(), second));
-
-        var checked = run("doctor");
-
-        assertThat(checked.exitCode()).as(checked.output()).isZero();
-        assertThat(checked.output()).contains(expected);
-        assertThat(checked.output().contains("warn  an upgrade is unfinished")).isEqualTo(unfinished);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"true, 0, is not reachable from here", "false, 1, refuses connections"})
-    void doctorRequiresMemberUrlsOnlyForRedirects(boolean forwarding, int exitCode, String expected) {
-        node.answers(200, "").answers(200, "{}").answers(200, """
-                {"forwarding":%s,"nodes":[
-                 {"node":"n1","state":"ALIVE","client":"%s","figures":{"settingErrors":["it has outgrown holdfast.cluster.members"]}},
-                 {"node":"n2","state":"ALIVE","client":"http://127.0.0.1:%s"}]}""".formatted(forwarding, node.url(), Ports.free()));
-
-        var checked = run("doctor");
-
-        assertThat(checked.exitCode()).as(checked.output()).isEqualTo(exitCode);
-        assertThat(checked.output()).contains(expected, "warn  n1: it has outgrown");
     }
 
     @Test

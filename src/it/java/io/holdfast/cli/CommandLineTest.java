@@ -103,12 +103,7 @@ class CommandLineTest {
         install("date", "echo 1600000000");
         node.answers(200, "").answers(200, """
                         {"principal":"billing","role":"writer","rules":["writer@lock:a."],"authenticationRequired":true,
-                         "version":"9.9"}""").answers(200, """
-                        {"leader":"n1","nodes":[{"node":"n1","state":"ALIVE","standing":"VOTER","client":"%s"},
-                         {"node":"n2","state":"FAILED","standing":"VOTER","client":"http://127.0.0.1:1"},
-                         {"node":"n3","state":"FAILED","standing":"VOTER","client":"http://127.0.0.1:1"}],
-                         "groups":[{"group":"data-0","leader":"n1","nodes":["n1"]},
-                         {"group":"data-1","leader":null,"nodes":["n1","n2","n3"]}]}""".formatted(node.url()));
+                         "version":"9.9"}""").answers(200, "{}").answers(200, "{\"status\":\"ok\",\"node\":\"n1\"}");
 
         var checked = run("doctor");
 
@@ -123,10 +118,7 @@ class CommandLineTest {
                         version -> assertThat(version)
                                 .startsWith("WRONG this client is version")
                                 .contains("9.9"),
-                        dead -> assertThat(dead).startsWith("WRONG n2 is FAILED"),
-                        alsoDead -> assertThat(alsoDead).startsWith("WRONG n3 is FAILED"),
-                        led -> assertThat(led).isEqualTo("ok    data-0 is led by n1, with 1 of 1 nodes"),
-                        lost -> assertThat(lost).startsWith("WRONG data-1 has no majority, with 1 of 3 nodes"));
+                        cluster -> assertThat(cluster).startsWith("ok    the diagnosis of n1"));
     }
 
     /** Command lines are visible to all users of a machine. */
@@ -415,15 +407,5 @@ class CommandLineTest {
 
         assertThat(run(command).output()).contains("untrusted or expired certificate", "--ca");
         assertThat(home.resolve("programs/curl.calls")).hasContent("call");
-    }
-
-    @Test
-    void theDoctorComparesTheSettingsOfTheNodes() {
-        node.answers(200, "").answers(200, "{}").answers(200, """
-        {"nodes":[{"node":"n1","state":"FAILED","figures":{"authenticationRequired":true,"settingErrors":["no a, b","no c"]}},
-                  {"node":"n2","state":"FAILED","figures":{"authenticationRequired":false,"settingErrors":[]}}]}""");
-
-        assertThat(run("doctor").output())
-                .contains("WRONG n1: no a, b\n", "WRONG n1: no c\n", "WRONG n2 serves all data without a key");
     }
 }
