@@ -29,8 +29,11 @@ tour_failover() {
   audit=$(member token)
   check_eventually "another node leads, in a later term" has_successor "$survivor" "$crashed" "$term"
 
-  narrate "$crashed starts again and catches up. All of these requests go to it."
+  narrate "The cluster reports what is wrong, and how to repair it."
   await_exit "$crashed" 10
+  check_eventually "doctor reports that $crashed is down" doctor_reports_down "$crashed"
+
+  narrate "$crashed starts again and catches up. All of these requests go to it."
   run_launcher start "$crashed"
   require_holder "$crashed" payroll "$payroll"
   require_holder "$crashed" audit "$audit"
@@ -40,4 +43,12 @@ tour_failover() {
 
 has_successor() { # node to query, former leader, its term
   find_leader "$1" && [ "$LEADER" != "$2" ] && [ "$LEADER_TERM" -gt "$3" ]
+}
+
+doctor_reports_down() { # node
+  local report code=0
+  print_command "$SELF" doctor
+  report=$(main --output table doctor) || code=$?
+  say "$report" | indented
+  [ "$code" -eq 1 ] && grep -q "^WRONG $1 .* \[node-down\]$" <<<"$report"
 }

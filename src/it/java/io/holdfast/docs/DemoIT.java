@@ -78,6 +78,9 @@ class DemoIT {
                             "ok: Exclusive",
                             "ok: Shared",
                             "ok: Invalid",
+                            "$ ./holdfast doctor",
+                            "[node-down]",
+                            "ok: doctor reports that",
                             "ok: nothing was lost")
                     .containsPattern(
                             "Election time +\\d+ ms.*\\s+Lock latency +\\d.*\\s+Throughput +\\d.*\\s+Cache hit rate +\\d");
