@@ -84,7 +84,6 @@ final class ClusterDiagnosis {
         var parts = new ArrayList<FindingDigest>();
         // A node of an earlier release contributes nothing, but answers the survey.
         var replies = new HashMap<>(survey.ask(liveNodes(answers.missing()::contains)));
-        var derived = settingsOf(replies);
         answers.byNode().forEach((node, contribution) -> {
             parts.add(contribution.digest());
             if (contribution.figures() != null) {
@@ -94,8 +93,11 @@ final class ClusterDiagnosis {
                 missing.add(node);
             }
         });
-        derived.addAll(SurveyFindings.ofCluster(replies, featureLevel));
-        missing.forEach(node -> derived.add(incomplete(node)));
+        var derived = new ArrayList<>(SurveyFindings.ofCluster(replies, featureLevel));
+        for (var node : missing) {
+            derived.add(incomplete(node));
+            derived.addAll(SurveyFindings.ofSettings(node, settingErrors(replies.get(node))));
+        }
         var own = new ArrayList<>(observeView());
         derived.forEach(finding -> own.add(ObservedFinding.of(finding)));
         // Not bounded yet: the sixth node that is down must still hide its effects.
@@ -129,17 +131,9 @@ final class ClusterDiagnosis {
                 .toList();
     }
 
-    private static List<Finding> settingsOf(Map<String, Reply> replies) {
-        var findings = new ArrayList<Finding>();
-        replies.forEach((node, reply) -> {
-            var settings = reply instanceof Reply.Answered answered
-                    ? answered.figures().settings()
-                    : null;
-            if (settings != null) {
-                findings.addAll(SurveyFindings.ofSettings(node, settings.errors()));
-            }
-        });
-        return findings;
+    private static List<String> settingErrors(@Nullable Reply reply) {
+        var settings = reply instanceof Reply.Answered answered ? answered.figures().settings() : null;
+        return settings == null ? List.of() : settings.errors();
     }
 
     private static Finding incomplete(String node) {
