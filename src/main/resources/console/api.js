@@ -43,8 +43,8 @@ export function search(query = {}) {
   return given.length === 0 ? '' : `?${given.map(([name, value]) => `${name}=${encodeURIComponent(String(value))}`).join('&')}`;
 }
 
-/** @param {string} to a path below /api/v1, or one of /actuator @param {Query} [query] */
-export const address = (to, query) => ROOT + (to.startsWith('/actuator') ? '' : 'api/v1/') + to.slice(1) + search(query);
+/** @param {string} to a path below /api/v1 @param {Query} [query] */
+export const address = (to, query) => `${ROOT}api/v1${to}${search(query)}`;
 
 /**
  * Sends a request and returns the JSON response; if `raw`, its text, content type and ETag.

@@ -1,6 +1,7 @@
 // The frame around every page: menu, heading, errors and notices.
 
 import {key, node} from './api.js';
+import {diagnosisProblem} from './diagnosis.js';
 import {KeyForm, signOut} from './identity.js';
 import {NAVIGATION} from './router.js';
 import {app, elapsed, redraw, refresh} from './state.js';
@@ -41,6 +42,11 @@ function ErrorBanner() {
   </div>`;
 }
 
+function DiagnosisBanner() {
+  const problem = !app.error && diagnosisProblem();
+  return problem && html`<div class="trouble"><strong role="alert">The diagnosis is unavailable.</strong>${problem}</div>`;
+}
+
 const Menu = () => html`<header class="bar">
   <a class="brand" href="#/cluster"><img src="icon.svg" alt="" width="28" height="28" /><span>Holdfast<small>${app.clusterName}</small></span></a>
   <nav aria-label="Pages">${Object.keys(NAVIGATION).filter(name => NAVIGATION[name]()).map(name =>
@@ -67,6 +73,7 @@ const Content = ({page, place, data}) => html`
     ${data !== undefined && page.toolbar && html`<span class="acts">${page.toolbar(data, place)}</span>`}
   </div>
   <${ErrorBanner} />
+  ${page.diagnosed && html`<${DiagnosisBanner} />`}
   ${data !== undefined ? page.view(data, place) : !app.error && html`<p class="none">Loading …</p>`}`;
 
 export function Frame() {

@@ -4,17 +4,7 @@ import {call, get, key} from './api.js';
 import {app, notify, redraw, refresh} from './state.js';
 import {html} from './parts/basics.js';
 
-let loading = Promise.resolve();
-
-/** Resolves when the last loadIdentity() has ended. */
-export const identified = () => loading;
-
-export function loadIdentity() {
-  loading = readIdentity();
-  return loading;
-}
-
-async function readIdentity() {
+export async function loadIdentity() {
   try {
     [app.me, {name: app.clusterName}] = await Promise.all([get('/me'), get('/cluster')]);
   } catch {

@@ -3,7 +3,6 @@
 import {render} from './vendor/preact.mjs';
 import {Frame, restoreTheme} from './frame.js';
 import {loadIdentity} from './identity.js';
-import {watchMetrics} from './metrics.js';
 import {poll, route, stopPolling} from './router.js';
 import {actions, app, redraw} from './state.js';
 import {html} from './parts/basics.js';
@@ -32,4 +31,3 @@ restoreTheme();
 redraw();
 loadIdentity();
 route();
-watchMetrics();

@@ -1,6 +1,7 @@
 // Maps the address to a page, and polls that page's data.
 
 import {ApiError, call, key} from './api.js';
+import {updateDiagnosis} from './diagnosis.js';
 import {app, hasRole, prefixes, redraw} from './state.js';
 
 const POLL_MILLIS = 2000;
@@ -59,6 +60,9 @@ export async function poll() {
   const shown = app.page;
   if (!shown) {
     return;
+  }
+  if (shown.diagnosed) {
+    updateDiagnosis();
   }
   const begun = performance.now();
   try {

@@ -44,6 +44,9 @@ export const formatField = ([name, value]) => name.endsWith('Millis') ? `${words
 /** Quotes a shell argument. @param {string} text */
 export const quoted = text => `'${text.replaceAll("'", `'\\''`)}'`;
 
+/** Quotes a shell argument, unless no shell would interpret it. @param {string} text */
+export const shellWord = text => /^[\w./-][\w./:=-]*$/.test(text) ? text : quoted(text);
+
 /** A number with one decimal place below 10, and abbreviated from 100,000. @param {number} value */
 export const decimal = value => value.toLocaleString('en', value < 1e5 ? {maximumFractionDigits: value < 10 ? 1 : 0} : {notation: 'compact', maximumSignificantDigits: 3});
 

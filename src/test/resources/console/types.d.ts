@@ -33,6 +33,8 @@ interface Page {
   toolbar?(data: any, place: Place): any;
   /** Milliseconds between reads. */
   pause?: number;
+  /** Whether the page shows findings, so that the diagnosis is read with it. */
+  diagnosed?: boolean;
 }
 
 /** The response of `GET /me`. */
@@ -131,6 +133,7 @@ interface RowPage {
 interface Listing extends Pick<RowSource, 'columns' | 'sortKeys' | 'limitMax' | 'complete'> {
   /** Its plural is the title, the path, and the field of the response. */
   kind: string;
+  diagnosed?: boolean;
   none?: string | (() => string);
   filters?(): any;
   toolbar?(): any;
@@ -140,35 +143,53 @@ interface Listing extends Pick<RowSource, 'columns' | 'sortKeys' | 'limitMax' | 
   query?: Query;
 }
 
-/** The queues and limits that may need attention. */
-interface Findings {
-  /** By statistic: the queues with the highest values. */
-  queues: Record<string, any[]>;
-  floods: {queue: string, group: string, ready: number}[];
-  limits: any[];
-  /** Why the findings are incomplete. */
-  problem?: string;
+/** The response of `GET /cluster/diagnosis`. Later versions may add codes and kinds of subjects. */
+interface Diagnosis {
+  status: string;
+  missing: string[];
+  findings: Finding[];
+  /** The number of further findings, by code. */
+  omitted: Record<string, number>;
 }
 
-interface Alert {
-  /** The Prometheus rule, if there is one, without its prefix. */
-  name?: string;
-  /** A sentence without its full stop; with a resource, the part after its name. */
-  text: string;
-  critical?: boolean;
-  kind?: string;
-  resource?: string;
-  /** The filters of the resource's page. */
+interface Finding {
+  code: string;
+  severity: string;
+  subject: Subject;
+  sinceMillis: number;
+  summary: string;
+  remedy: string;
+  /** The arguments of `holdfast`. */
+  command?: string[];
+  docs: string;
+}
+
+interface Subject {
+  kind: string;
+  name: string;
+  group?: string;
+  schedule?: string;
+}
+
+/** The reads of the diagnosis with one API key. Times are those of performance.now(). */
+interface DiagnosisReading {
+  key: string;
+  report?: Diagnosis;
+  readAt: number;
+  /** Why the last read failed. */
+  failure?: string;
+  /** The start of the read in progress. */
+  startedAt?: number;
+  /** The earliest start of the next read. */
+  due: number;
+}
+
+/** A page that a finding links to. */
+interface Destination {
+  /** Follows "Show". */
+  label: string;
+  to: string[];
   query?: Query;
-  /** The column that finds the affected queues that are not named. */
-  moreBy?: string;
-}
-
-/** A node's metrics at one point in time. */
-interface Sample {
-  at: number;
-  /** Metrics by name and tags, as Prometheus writes them. */
-  metrics: Record<string, number>;
 }
 
 /** The response of `GET .../history`. */
@@ -194,5 +215,4 @@ interface Tile {
   value: string;
   note?: string;
   href?: string;
-  warn?: boolean;
 }

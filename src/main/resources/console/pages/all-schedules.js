@@ -23,6 +23,7 @@ const query = place => ({prefix: allowedPrefix('queue', place.query.prefix)});
 /** @type {Page} */
 const list = {
   title: () => 'Schedules',
+  diagnosed: true,
   load: (place, read) => readRows({of: '/schedules', field: 'schedules', query: query(place), columns}, place, read),
   view: (page, place) => html`<${Panel} title="All schedules" get="/schedules" query=${query(place)}>
     <${Filters} kind="queue" />

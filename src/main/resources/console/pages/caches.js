@@ -9,19 +9,21 @@ import {Charts} from '../parts/charts.js';
 import {Action} from '../parts/dialog.js';
 import {Filters} from '../parts/filters.js';
 import {listing, readRows, Rows, withFullStats} from '../parts/listing.js';
+import {marked} from '../parts/marks.js';
 import {count, List, names, numeric, size, text} from '../parts/table.js';
 import {deleteEntry, entryPage, writeEntry} from './entry.js';
 import {createButton, deleteResource, editResource, Settings} from './settings.js';
 
 const list = listing({
   kind: 'cache',
+  diagnosed: true,
   query: {stats: true},
   limitMax: 50,
   complete: (rows, read) => withFullStats('cache', rows, read),
   toolbar: () => createButton('cache'),
   columns: [
     names('Cache', 'caches', 'cache'),
-    text('State', ({stats}) => stats.unavailableGroups.length > 0 && html`<${Mark} kind="warn">partitions unavailable<//>`),
+    text('State', ({cache, stats}) => marked(stats.unavailableGroups.length > 0 && html`<${Mark} kind="warn">partitions unavailable<//>`, {kind: 'cache', name: cache})),
     count('Entries', one => one.stats.entries),
     size('Size', one => one.stats.bytes),
     size('Maximum size', 'maxBytes'),

@@ -3,6 +3,7 @@
 import {excerpt} from '../text.js';
 import {html, Link, Mark} from '../parts/basics.js';
 import {Action} from '../parts/dialog.js';
+import {marked} from '../parts/marks.js';
 import {age, count, left, List, text} from '../parts/table.js';
 import {pause, paused, purge, resume} from './controls.js';
 import {deliverNow, waitsFor} from './messages.js';
@@ -36,16 +37,18 @@ export async function readGroups(of, stats, peeks, read) {
 export function MessageGroups({of, settings, groups: {notable = [], blocked = [], problem}, reads, operates}) {
   const {queue} = settings;
   const name = text('Group', ({group}) => reads ? html`<${Link} to=${['queues', queue]} query=${{group}}>${group}<//>` : group);
+  const state = text('State', one => marked(condition(one) && html`<${Mark} kind=${one.full ? 'warn' : 'off'}>${condition(one)}<//>`,
+    {kind: 'queue', name: queue, group: one.group}, ['message-group-full', 'queue-paused']));
   return html`
   ${(notable.length > 0 || problem) && html`<${List} title="Largest, full and paused message groups" get=${`${of}/groups`} query=${LARGEST} rows=${notable} id=${one => one.group} none=${problem}
     side=${reads && html`<${Action} action=${editResource('queue', settings, ['groupMessagesMax', 'groupRate'])}>Limit each group<//>`} columns=${[
-  name, text('State', one => condition(one) && html`<${Mark} kind=${one.full ? 'bad' : 'warn'}>${condition(one)}<//>`),
+  name, state,
   count('Ready', 'ready'), count('In flight', 'inFlight'), count('Delayed', 'delayed'), count('Dead', 'dead'),
   age('Oldest ready', one => one.oldestMillis || undefined), text('Waits for', one => one.ready > 0 && waitsFor(one)),
   text('', one => operates && html`<span class="acts">
     <${Action} action=${paused(one) ? resume(queue, one.group) : pause(settings, one.group)} /><${Action} action=${purge(queue, one.group, one.ready === 0 && one.dead > 0 ? 'dead' : 'ready')} /></span>`)]} />`}
   ${blocked.length > 0 && html`<${List} title="Message groups blocked by a failed or delayed message" get=${`${of}/groups`} rows=${blocked} id=${one => one.group} columns=${[
-  name, count('Ready', 'ready'), count('Delayed', 'delayed'),
+  name, state, count('Ready', 'ready'), count('Delayed', 'delayed'),
   age('Blocking message', one => one.head?.ageMillis), left('Next attempt in', one => one.head?.remainingMillis), text('Last failure', one => excerpt(one.head?.failure ?? '', FAILURE_LENGTH)),
   text('', one => one.head && html`<${Action} action=${deliverNow(of, one.head.id)} />`)]} />`}`;
 }

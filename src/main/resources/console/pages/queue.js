@@ -1,6 +1,5 @@
 // One queue: its state, what needs attention, its consumers, messages and settings.
 
-import {whileFull} from '../alerts.js';
 import {path} from '../api.js';
 import {CHARTS, readHistory} from '../history.js';
 import {hasRole} from '../state.js';
@@ -15,7 +14,7 @@ import {DeadLetters, readDeadLetters} from './dead-letters.js';
 import {MessageGroups, readGroups} from './message-groups.js';
 import {Messages, readMessages, sendMessage, waitsFor} from './messages.js';
 import {createSchedule, scheduleQuery, Schedules} from './schedules.js';
-import {deleteResource, editResource, patterns, Settings} from './settings.js';
+import {deleteResource, editResource, patterns, Settings, whileFull} from './settings.js';
 
 /** A panel that cannot be read shows the cause, and leaves the rest of the page usable. @param {Error} error */
 const unavailable = error => ({problem: error.message});
@@ -34,6 +33,7 @@ const Consumers = ({of, page: {consumers = [], missingNodes = [], cursor, proble
 /** @type {Page} */
 export const queuePage = {
   title: place => place.names[0],
+  diagnosed: true,
 
   load: async ({names: [queue], query}, read) => {
     const of = path`/queues/${queue}`;
@@ -60,7 +60,7 @@ export const queuePage = {
     const operates = hasRole('operator', 'queue', queue);
     const stopped = paused(stats);
     return html`
-    <p class="lead">${counted(stats.ready, 'message')} ready, ${number(stats.inFlight)} in flight${stats.dead > 0 && html`, <${Mark} kind="warn">${number(stats.dead)} dead<//>`}.
+    <p class="lead">${counted(stats.ready, 'message')} ready, ${number(stats.inFlight)} in flight${stats.dead > 0 && `, ${number(stats.dead)} dead`}.
       ${stopped && html` <${Mark} kind="warn">${stopped} paused<//>${stats.pauseRemainingMillis > 0 && html` for another <${Countdown} of=${stats.pauseRemainingMillis} />`}.`}
       ${stats.ready > 0 && stats.waitReason && !stats.receivingPaused && html` Deliveries wait for ${waitsFor(stats)}.`}
       ${stats.unavailable.length > 0 && ` The counts exclude unavailable shards: ${stats.unavailable.join(', ')}.`}</p>

@@ -1,9 +1,9 @@
 // The list of queues.
 
-import {WARNING_PERCENT} from '../alerts.js';
 import {counted} from '../text.js';
 import {Age, html, Link, Mark, muted} from '../parts/basics.js';
 import {listing, withFullStats} from '../parts/listing.js';
+import {marked} from '../parts/marks.js';
 import {count, names, numeric, rate, size, text} from '../parts/table.js';
 import {paused} from './controls.js';
 import {messagePage} from './message.js';
@@ -30,15 +30,16 @@ function withRates(rows) {
   return rows.map(row => ({...row, rates: previous.get(row.queue)}));
 }
 
-/** @param {{stats: any}} queue */
-export function State({stats}) {
-  const warning = [
+/** @param {{queue: string, stats: any}} row */
+export function State({queue, stats}) {
+  const warnings = [
     (stats.unavailable ?? stats.unavailableGroups).length > 0 && 'shards unavailable',
-    stats.full ? 'full' : stats.usedPercent >= WARNING_PERCENT && 'almost full',
+    stats.full && 'full',
     stats.fullGroups > 0 && counted(stats.fullGroups, 'full group'),
-    stats.skippingSchedules > 0 && `${counted(stats.skippingSchedules, 'schedule')} skipping`,
-    paused(stats) && `${paused(stats)} paused`].filter(Boolean).join(', ');
-  return html`<${Mark} kind=${stats.full ? 'bad' : warning ? 'warn' : 'good'}>${warning || 'open'}<//>`;
+    stats.skippingSchedules > 0 && `${counted(stats.skippingSchedules, 'schedule')} skipping`].filter(Boolean);
+  const facts = [...warnings, paused(stats) && `${paused(stats)} paused`, stats.pausedGroups > 0 && counted(stats.pausedGroups, 'paused group')].filter(Boolean).join(', ');
+  return marked(html`<${Mark} kind=${warnings.length > 0 ? 'warn' : facts ? 'off' : 'good'}>${facts || 'open'}<//>`,
+    {kind: 'queue', name: queue}, ['queue-full', 'message-group-full', 'schedule-skipping', 'queue-paused']);
 }
 
 /** Is shown even if no queue on this page has an age, so that all queues can be sorted by it. */
@@ -46,6 +47,7 @@ const oldest = numeric(millis => millis > 0 ? html`<${Age} of=${millis} />` : mu
 
 const list = listing({
   kind: 'queue',
+  diagnosed: true,
   query: {stats: true},
   sortKeys: {
     'Queue': 'name', 'Topic': 'topic', 'Ready': 'ready', 'In flight': 'inFlight', 'Delayed': 'delayed', 'Dead': 'dead',

@@ -5,6 +5,7 @@ import {number, words} from '../text.js';
 import {html, Link, Mark, Panel} from '../parts/basics.js';
 import {Action, filled} from '../parts/dialog.js';
 import {FilterField, Pages} from '../parts/filters.js';
+import {marked} from '../parts/marks.js';
 import {count, Table, text} from '../parts/table.js';
 import {MESSAGE_FIELDS, parseMessage} from './messages.js';
 import {changedMeanwhile, onConflict} from './settings.js';
@@ -83,8 +84,8 @@ export const LastMessage = ({lastMessage: last}) => last && html`${time(last.sch
 
 /** @param {any} schedule */
 export function State({paused, blocked, consecutiveSkips}) {
-  const warning = blocked ? `late: ${words(blocked)}` : consecutiveSkips > 0 && 'skipping';
-  return html`<${Mark} kind=${paused ? 'off' : warning ? 'warn' : 'good'}>${paused ? 'paused' : warning || 'active'}<//>`;
+  const fact = paused ? 'paused' : blocked ? `late: ${words(blocked)}` : consecutiveSkips > 0 && `last ${number(consecutiveSkips)} skipped`;
+  return html`<${Mark} kind=${!fact ? 'good' : blocked && !paused ? 'warn' : 'off'}>${fact || 'active'}<//>`;
 }
 
 /** @param {any} schedule */
@@ -94,7 +95,8 @@ export const Skips = ({lastSkip, skipped}) => lastSkip && html`${time(lastSkip.s
 /** @param {(schedule: any) => boolean} writes whether the key may change the schedule */
 export const scheduleColumns = writes => [
   text('Schedule', one => html`<${Link} to=${['schedules', one.queue, one.schedule]} />${one.principal && html`<div><small>by ${one.principal}</small></div>`}`),
-  text('State', State), text('When', When), text('Next times', one => one.next.length > 0 && one.next.map(time)), count('Sent', 'sent'),
+  text('State', one => marked(State(one), {kind: 'queue', name: one.queue, schedule: one.schedule})),
+  text('When', When), text('Next times', one => one.next.length > 0 && one.next.map(time)), count('Sent', 'sent'),
   text('Last message', LastMessage), text('Last skip', Skips),
   text('', one => writes(one) && html`<span class="acts wraps">${actions(one).map(action => html`<${Action} action=${action} />`)}</span>`)];
 

@@ -52,6 +52,10 @@ const NO_PATTERN = '(no pattern)';
 /** @param {string[]} match */
 export const patterns = (match, separator = ', ') => match.join(separator) || NO_PATTERN;
 
+/** The consequence of a queue that accepts no messages. @param {{topic?: string, whenFull?: string}} queue */
+export const whileFull = ({topic, whenFull}) => !topic ? 'sends are rejected'
+  : whenFull === 'skip' ? `it misses publications to ${topic}` : `matching publications to ${topic} are rejected`;
+
 /** @typedef {(id: string, label: string, example: string, hint?: string) => Setting} SettingKind the example is the default */
 
 /** @type {SettingKind} */

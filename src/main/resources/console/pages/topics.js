@@ -1,17 +1,17 @@
 // The list of topics, and one topic with the queues that subscribe to it.
 
-import {whileFull} from '../alerts.js';
 import {hasRole} from '../state.js';
 import {counted, number} from '../text.js';
 import {html, Link, Panel, Session, to, Warning} from '../parts/basics.js';
 import {Action} from '../parts/dialog.js';
 import {allowedPrefix} from '../parts/filters.js';
 import {listing, withFullStats} from '../parts/listing.js';
+import {marked} from '../parts/marks.js';
 import {age, count, List, names, text} from '../parts/table.js';
 import {short} from './graph.js';
 import {publishMessage} from './messages.js';
 import {State} from './queues.js';
-import {createResource, patterns} from './settings.js';
+import {createResource, patterns, whileFull} from './settings.js';
 
 const DRAWN_MAX = 20;
 const WIDTH = 200;
@@ -59,8 +59,10 @@ function Diagram({topic, queues}) {
 
 const list = listing({
   kind: 'topic',
+  diagnosed: true,
   none: 'No topics. To subscribe to one, create a queue with that topic.',
-  columns: [names('Topic', 'topics', 'topic'), count('Subscriptions', 'subscriptions'), count('Temporary', 'temporary')],
+  columns: [names('Topic', 'topics', 'topic'), count('Subscriptions', 'subscriptions'), count('Temporary', 'temporary'),
+    text('Findings', one => marked('', {kind: 'topic', name: one.topic}))],
 });
 
 /** @param {any} subscription */
@@ -71,6 +73,7 @@ const Warnings = ({queue, topic, whenFull, stats, warnings = []}) => [
 /** @type {Page} */
 const topicPage = {
   title: place => place.names[0],
+  diagnosed: true,
 
   load: async ({names: [topic]}, read) => {
     const {queues, note} = await subscriptions(topic, read);

@@ -5,6 +5,7 @@ import {hasRole} from '../state.js';
 import {bytes, counted, latency, words} from '../text.js';
 import {Age, Bar, html, Mark, muted, Panel} from '../parts/basics.js';
 import {Action} from '../parts/dialog.js';
+import {marked} from '../parts/marks.js';
 import {age, count, List, numeric, size, text} from '../parts/table.js';
 
 const STATES = {ALIVE: ['good', 'up'], SUSPECT: ['warn', 'suspect'], FAILED: ['bad', 'down']};
@@ -31,7 +32,7 @@ function lag({figures}) {
 export const membersOf = cluster => cluster.nodes.filter(({standing}) => standing !== 'REMOVED');
 
 /** How many more members a group may lose; negative if it has no majority. @param {any} cluster @param {any} group */
-export const margin = (cluster, group) =>
+const margin = (cluster, group) =>
   membersOf(cluster).filter(one => one.state === 'ALIVE' && group.nodes.includes(one.node)).length - Math.floor(group.nodes.length / 2) - 1;
 
 /** The version of a node, above its commit and feature level. @param {any} figures */
@@ -49,7 +50,8 @@ function impact(cluster, member) {
 export const Nodes = ({cluster}) => html`<${List} title="Nodes" get="/cluster" query=${{figures: true}} rows=${cluster.nodes} id=${one => one.peer} none="None." columns=${[
   text('Node', one => /^https?:/.test(one.client) && one.node !== cluster.node
     ? html`<a href=${`${one.client.replace(/\/$/, '')}/console/`} rel="noreferrer" title="Open its console">${one.node}</a>` : html`<strong class="figure">${one.node}</strong>`),
-  text('State', one => html`<${Mark} kind=${health(one)[0]}>${health(one)[1]}<//>`), text('Role', roleOf),
+  text('State', one => marked(html`<${Mark} kind=${health(one)[0]}>${health(one)[1]}<//>`, {kind: 'node', name: one.node}, one.state === 'ALIVE' ? [] : ['node-down'])),
+  text('Role', roleOf),
   age('Last contact', one => one.state !== 'ALIVE' && one.lastContactMillis),
   numeric(latency)('Round trip', one => one.state === 'ALIVE' && cluster.links?.roundTripMillis[one.node]), count('Lag', lag),
   text('Heap', ({figures: of}) => of && html`<${Bar} value=${of.heapUsedBytes} max=${of.heapMaxBytes}>${bytes(of.heapUsedBytes)} of ${bytes(of.heapMaxBytes)}<//>`, one => one.figures?.heapUsedBytes),
@@ -96,4 +98,5 @@ export const Rebalancing = ({groups, remaining, moves}) => remaining > 0 && html
 /** @param {{groups: any[]}} props */
 export const RaftGroups = ({groups}) => html`<${List} title="Raft groups" get="/cluster" rows=${groups} id=${group => group.group} none="None." columns=${[
   text('Group', 'group'), text('Stores', ({group}) => group === 'coordination' ? 'locks, sessions, definitions' : 'messages, cache entries'),
-  text('Leader', ({leader}) => leader ?? html`<${Mark} kind="bad">none<//>`), text('Replicas', Replicas), count('Term', 'term')]} />`;
+  text('Leader', ({leader}) => leader ?? html`<${Mark} kind="bad">none<//>`), text('Replicas', Replicas), count('Term', 'term'),
+  text('Findings', ({group}) => marked('', {kind: 'raft-group', name: group}))]} />`;

@@ -71,7 +71,7 @@ export const Facts = ({of}) => html`<dl>${of.filter(([, value]) => isGiven(value
   .map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>`;
 
 /** Headline figures. @param {{of: Tile[]}} props */
-export const Tiles = ({of}) => html`<div class="tiles">${of.map(({label, value, note, href, warn}) =>
-  html`<${href ? 'a' : 'div'} key=${label} href=${href} class=${warn ? 'tile warn' : 'tile'}><span>${label}</span><strong>${value}</strong><small>${note}</small><//>`)}</div>`;
+export const Tiles = ({of}) => html`<div class="tiles">${of.map(({label, value, note, href}) =>
+  html`<${href ? 'a' : 'div'} key=${label} href=${href} class="tile"><span>${label}</span><strong>${value}</strong><small>${note}</small><//>`)}</div>`;
 
 export const here = () => node.name || 'This node';

@@ -66,7 +66,7 @@ function serverOrder({search = '', sort = ''}, sortKeys) {
  * @param {Listing} list
  * @returns {Page}
  */
-export function listing({kind, query: always, none = `No ${kind}s.`, columns, filters, above, toolbar, ...source}) {
+export function listing({kind, query: always, none = `No ${kind}s.`, columns, filters, above, toolbar, diagnosed, ...source}) {
   const all = `${kind}s`;
   const {sortKeys} = source;
   const shown = columns.map(column => ({...column, fixed: sortKeys && !sortKeys[column.head]}));
@@ -76,6 +76,7 @@ export function listing({kind, query: always, none = `No ${kind}s.`, columns, fi
   return {
     title: () => all[0].toUpperCase() + all.slice(1),
     toolbar,
+    diagnosed,
     load: (place, read) => readRows({...source, of: `/${all}`, field: all, query: query(place), columns}, place, read),
     view: (page, place) => html`${above?.()}
       <${Panel} title=${`All ${all}`} get=${`/${all}`} query=${query(place)}>

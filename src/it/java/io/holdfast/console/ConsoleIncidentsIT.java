@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Resolves incidents among 1,000 queues. From the first page, one click opens the queue, and a second one the remedy.
- * The node is not shared, because the queues of other tests would raise alerts too.
+ * The node is not shared, because the queues of other tests would have findings too.
  */
 @DisabledOnOs(OS.WINDOWS)
 @Tag(Lane.INTERFACES)
@@ -95,14 +95,15 @@ class ConsoleIncidentsIT {
         page.open("queues?search=warehouse", "full\t");
         page.open("topics/orders", "warehouse is full");
 
-        page.open("cluster", "The queue warehouse is full, so matching publications to orders are rejected.");
-        page.click("warehouse");
+        page.open("cluster", "The queue warehouse is full, so matching publications to its topic are rejected.");
+        page.clickInFinding("warehouse is full", "Show the queue");
+        page.await("matching publications to orders are rejected");
         page.click("Change limits");
         page.fill("bytesMax", "1 GiB");
         confirm("Save", "were saved.");
 
         Eventually.until(() -> post("/topics/orders/messages", order) == 201);
-        assertNoAlertFor("warehouse");
+        awaitNoFindingAbout("warehouse");
     }
 
     @Test
@@ -113,8 +114,9 @@ class ConsoleIncidentsIT {
                 for (const prefix of 'ab') await batch(index => prefix + index);
                 for (let i = 0; i < 12; i++) await batch(() => 'zeta');""");
 
-        page.open("cluster", "The queue team-998 has 1,200 ready messages in the group zeta");
-        page.click("team-998");
+        page.open("cluster", "The group zeta of the queue team-998 has 1200 ready messages");
+        page.clickInFinding("team-998", "Show the group");
+        page.await("message group dominant");
         page.clickInRow("zeta", "Pause");
         page.run("part().querySelector('[name=what]').value = 'both';");
         confirm("Pause", "zeta in team-998 is paused.");
@@ -134,7 +136,9 @@ class ConsoleIncidentsIT {
         assertThat(IntStream.range(0, 4).map(_ -> post("/queues/team-998/messages?group=zeta", "1")))
                 .containsExactly(201, 201, 201, 429);
         assertThat(post("/queues/team-998/messages?group=a1", "1")).isEqualTo(201);
-        assertNoAlertFor("team-998");
+        page.open("cluster", "The group zeta of the queue team-998 rejects messages");
+        assertThat(post("/queues/team-998/purge", "{\"group\":\"zeta\"}")).isEqualTo(200);
+        awaitNoFindingAbout("team-998");
     }
 
     @Test
@@ -149,13 +153,13 @@ class ConsoleIncidentsIT {
         page.run("await until(() => document.querySelector('td').textContent === 'team-999');");
 
         page.open("cluster", "The queue team-999 has 1 dead letter.");
-        page.click("team-999");
+        page.clickInFinding("team-999", "Show the dead letters");
         page.clickInRow(id, "Retry");
         confirm("Retry", "1 message is ready again.");
 
         assertThat(node.get("/api/v1/queues/team-999/messages/" + id).string("state"))
                 .isEqualTo("ready");
-        assertNoAlertFor("team-999");
+        awaitNoFindingAbout("team-999");
     }
 
     @Test
@@ -318,8 +322,9 @@ class ConsoleIncidentsIT {
         return node.post("/api/v1" + path, json).status();
     }
 
-    private static void assertNoAlertFor(String queue) {
-        page.open("cluster", "Raft groups");
-        page.run("await until(() => !/Checking queues|could be checked|" + queue + "/.test(seen()));");
+    private static void awaitNoFindingAbout(String queue) {
+        page.open("cluster", "alerts.md#single-node");
+        page.run("await until(() => /#single-node/.test(seen()) && !/is unavailable|are missing|" + queue
+                + "/.test(seen()));");
     }
 }

@@ -121,7 +121,7 @@ class ConsolePageIT {
         var pages = new LinkedHashMap<String, String>();
         // First, because this page shows only the events of the latest log entries.
         pages.put("events?prefix=console.", text);
-        pages.put("cluster", " leads");
+        pages.put("cluster", "The queue console.jobs has 1 dead letter.");
         pages.put("locks?prefix=console.", text);
         pages.put("locks/console.ledger", text + " holds this lock");
         pages.put("waits", "console.ledger");
@@ -182,64 +182,6 @@ class ConsolePageIT {
     void followerShowsSessionExpiry() throws Exception {
         pages();
         page.open("sessions?prefix=console-", "Expires in");
-    }
-
-    @Test
-    void consoleAlertsMatchThePrometheusRules() {
-        var found = page.run("""
-                const {nodeAlerts} = await import('./alerts.js');
-                const node = (node, state, free) => ({node, state, standing: 'VOTER',
-                  figures: {diskFreeBytes: free, diskTotalBytes: 100, groups: [{group: 'coordination', lag: 1001}, {group: 'data-0', lag: null}]}});
-                const sample = (minutes, metrics) => ({at: Date.now() - minutes * 60000, metrics});
-                const errors = 'logback_events_total{level="error"}', deadlocks = 'holdfast_lock_deadlocks_total';
-                return nodeAlerts(
-                  {node: 'n1', nodes: [node('n1', 'ALIVE', 14), node('n2', 'FAILED', 4), node('n3', 'ALIVE', 15)], groups: [{group: 'data-0', leader: null}]},
-                  [sample(14, {[errors]: 1, [deadlocks]: 1}), sample(9, {[errors]: 3, [deadlocks]: 5}),
-                   sample(0, {[errors]: 3, [deadlocks]: 7, jvm_gc_overhead: 0.2, process_files_open_files: 81, process_files_max_files: 100})],
-                  ).map(({name, text, critical}) => `${name}${critical ? '!' : ''} ${text}`).join('\\n');""").asString();
-
-        assertThat(found.lines())
-                .containsExactly(
-                        "NoLeader! data-0 has no leader",
-                        "NodeDown n2 is not responding",
-                        "DiskLow n1 has 14 % free disk space",
-                        "NodeLags n1 has more than 1,000 unapplied entries",
-                        "DiskAlmostFull! n2 has 4 % free disk space",
-                        "NodeLags n2 has more than 1,000 unapplied entries",
-                        "NodeLags n3 has more than 1,000 unapplied entries",
-                        "Deadlocks n1 saw 6 deadlocks within 15 min",
-                        "FilesLow n1 uses 81 % of its file descriptors");
-    }
-
-    @Test
-    void alertsAboutQueuesAndLimitsNameTheirResource() {
-        var found = page.run("""
-                const {resourceAlerts} = await import('./alerts.js');
-                const top = (statistic, ...values) => ({[statistic]: values.map((value, index) =>
-                  ({queue: `q${index}`, topic: 't', whenFull: 'skip', stats: {[statistic]: value, full: value === 100}}))});
-                const limit = (limit, consumer) => ({limit, consumer, node: 'n1', used: 9, max: 10, percent: 90, warning: true, reclaimedBy: 'time'});
-                return resourceAlerts({
-                  queues: {...top('usedPercent', 100, 80, 79), ...top('oldestReadyMillis', 960000, 900000),
-                    ...top('oldestBlockedMillis', 960000, 900000), ...top('dead', 6, 5, 4, 3, 2, 1)},
-                  floods: [],
-                  limits: [limit('queue-bytes', 'queue q0'), limit('deduplication-ids', 'queue a b'), limit('queues', 'principal p')],
-                }).map(({name, resource, text, moreBy}) => [name, resource, text, moreBy].filter(Boolean).join('|')).join('\\n');""").asString();
-
-        assertThat(found.lines())
-                .containsExactly(
-                        "QueueFull|q0|is full, so it misses publications to t",
-                        "QueueAlmostFull|q1|is 80 % full",
-                        "QueueBacklogOld|q0|has a message that has waited 16 min for delivery",
-                        "MessageGroupStuck|q0|has a message group that is 16 min behind",
-                        "DeadLetters|q0|has 6 dead letters",
-                        "DeadLetters|q1|has 5 dead letters",
-                        "DeadLetters|q2|has 4 dead letters",
-                        "DeadLetters|q3|has 3 dead letters",
-                        "DeadLetters|q4|has 2 dead letters|Dead",
-                        "LimitNear|a b|is the largest consumer of the limit deduplication-ids, which is 90 % used"
-                                + " on n1 (9 of 10). It is reclaimed by time",
-                        "LimitNear|The limit queues is 90 % used on n1 (9 of 10; largest consumer: principal p)."
-                                + " It is reclaimed by time");
     }
 
     @Test
@@ -307,11 +249,9 @@ class ConsolePageIT {
         assertThat(launcher.run(COMMAND_TIMEOUT, "kill", leader).exitCode()).isZero();
         try {
             page.run("await until(() => / leads/.test(seen()) && !seen().includes('" + leader + " leads'));");
-            page.await("2 of 3 nodes are up", "HoldfastNodeDown", leader + " is not responding");
+            page.await("2 of 3 nodes are up", "alerts.md#node-down", "Start " + leader + ", or repair its network");
 
             assertThat(page.run("return window.loadedOnce;").asBoolean()).isTrue();
-            page.click("HoldfastNodeDown");
-            page.await("restart it before another node fails");
         } finally {
             assertThat(launcher.run(COMMAND_TIMEOUT, "start", leader).exitCode())
                     .isZero();
@@ -329,8 +269,7 @@ class ConsolePageIT {
                 node -> assertThat(launcher.run(COMMAND_TIMEOUT, "kill", node).exitCode())
                         .isZero());
         try {
-            page.await(
-                    "n" + own + " has no leader.", "1 of 3 nodes is up", "Without a majority", "HoldfastMajorityLost");
+            page.await("n" + own + " has no leader.", "1 of 3 nodes is up", "sees no connected majority", "Critical");
             page.click("locks");
             page.await("n" + own + " cannot reach a majority of the cluster.");
         } finally {

@@ -2,13 +2,13 @@ package io.holdfast.web.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.diagnosis.FindingCode;
 import io.holdfast.web.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ class ConsoleFilesTest {
 
     private static final Path HOME = Path.of("src/main/resources/console");
     private static final Path VENDOR = HOME.resolve("vendor");
-    private static final int BYTES_MAX = 210 * 1024;
+    private static final int BYTES_MAX = 204 * 1024;
 
     /** Matches external URLs. SVG files are not checked, because their XML namespaces would match too. */
     private static final Pattern ADDRESS = Pattern.compile("(?:https?:)?//[a-z0-9.-]+\\.[a-z]{2,}");
@@ -67,20 +67,20 @@ class ConsoleFilesTest {
         }
     }
 
+    /** A renamed code would otherwise lose its link unnoticed, because the console accepts unknown codes. */
     @Test
-    void everyAlertHasAPrometheusRuleAndARemedy() throws IOException {
-        var rules = Files.readString(Path.of("docker/prometheus/rules.yml"));
-        var remedies = Files.readString(HOME.resolve("pages/help.js"));
-        var names = Pattern.compile("\\[(?:free < 0.05 \\? )?'([A-Z][A-Za-z]+)'(?: : '([A-Z][A-Za-z]+)')?, ")
-                .matcher(Files.readString(HOME.resolve("alerts.js")))
+    void everyCodeWithALinkIsAFindingCode() throws IOException {
+        var codes = Pattern.compile("codes: \\['(.+?)']")
+                .matcher(Files.readString(HOME.resolve("pages/findings.js")))
                 .results()
-                .flatMap(name -> Stream.of(name.group(1), name.group(2)).filter(Objects::nonNull))
+                .flatMap(list -> Stream.of(list.group(1).split("', '")))
                 .toList();
 
-        assertThat(names)
+        assertThat(codes)
                 .hasSizeGreaterThan(10)
-                .allSatisfy(name -> assertThat(rules).contains("alert: Holdfast" + name + "\n"))
-                .allSatisfy(name -> assertThat(remedies).contains("\n  " + name + ": "));
+                .doesNotHaveDuplicates()
+                .isSubsetOf(
+                        Stream.of(FindingCode.values()).map(FindingCode::word).toList());
     }
 
     private static List<Path> files() throws IOException {
