@@ -8,11 +8,8 @@ CI_STATE=$PWD/target/ci
 : "${CI_RELEASES:=../shared/releases}"
 : "${CI_BASE_IMAGES:=../shared/tools/base-images}"
 
-for home in "${JAVA_HOME:-}" /usr/lib/jvm/* ""; do
-  if [ -x "$home/bin/javac" ] && grep -qs '^JAVA_VERSION="25' "$home/release"; then break; fi
-done
-[ -n "$home" ] || { echo ".ci/run: no JDK 25 found; install one or set JAVA_HOME to it" >&2; exit 2; }
-export JAVA_HOME=$home
+JAVA_HOME=$(.ci/find-jdk) || exit 2
+export JAVA_HOME
 export PATH=$PWD/target/tools/bin:$PWD/target/tools/conda/bin:$PATH
 export HOLDFAST_DISPOSABLE_CACHE=$PWD/target/disposable-cache
 

@@ -34,11 +34,12 @@ class ProveScriptTest {
 
     @BeforeEach
     void copy() throws Exception {
-        repository = new ScratchRepository(home, "prove/run prove/*.sh");
+        repository = new ScratchRepository(home, "prove/run prove/*.sh .ci/find-jdk");
         repository.output("""
                 stub() { printf '#!/bin/sh\\n%s\\n' "$2" >"$1"; chmod +x "$1"; }
                 mkdir ~/bin
-                stub ~/bin/javac 'echo javac 25'
+                stub ~/bin/javac true
+                echo 'JAVA_VERSION="25"' >~/release
                 stub ~/bin/docker 'exit 1'
                 stub prove/build-release true
                 stub prove/find-bugs true
