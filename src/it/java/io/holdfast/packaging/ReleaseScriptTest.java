@@ -22,7 +22,7 @@ class ReleaseScriptTest {
     void createRepository(@TempDir Path home) throws Exception {
         repository = new ScratchRepository(
                 home,
-                ".gitattributes .gitignore packages/release cli src/main/filtered"
+                ".gitattributes .gitignore packages/release packages/libraries.sh cli src/main/filtered"
                         + " README.md docs/guides docs/reference docs/start packages/build-image Dockerfile docker"
                         + " k8s/chart/*.yaml pom.xml clients/java/pom.xml clients/java/*/pom.xml"
                         + " clients/python/pyproject.toml clients/typescript/package*.json clients/*/README.md");
