@@ -40,7 +40,7 @@ final class Sources {
         return found;
     }
 
-    static Stream<Path> javaFiles(Path root) {
+    private static Stream<Path> javaFiles(Path root) {
         try (var files = Files.walk(root)) {
             return files.filter(file -> file.toString().endsWith(".java")).toList().stream();
         } catch (IOException e) {
@@ -52,7 +52,7 @@ final class Sources {
         return read(file).lines().count();
     }
 
-    static String read(Path file) {
+    private static String read(Path file) {
         try {
             return Files.readString(file);
         } catch (IOException e) {
