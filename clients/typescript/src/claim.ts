@@ -5,7 +5,7 @@ import type { Request } from "./transport.js";
 import { segment } from "./values.js";
 import { now, Scope } from "./waiting.js";
 
-/** The words in which the requests of locks, semaphores and elections differ. */
+/** The path segments and field names in which the HTTP APIs of locks, semaphores and elections differ. */
 export interface Primitive {
   collection: string;
   acquire: string;
@@ -32,7 +32,10 @@ export const ELECTION: Primitive = {
 
 export type Holder = Record<Primitive["owner" | "token"], string>;
 
-/** One acquisition, from before its request, which its events can overtake, until its release or loss. */
+/**
+ * The state of one acquisition of a lock, a permit or a leadership, until its release or loss. It is registered with the
+ * session before the request is sent, because an event about the acquisition can arrive before the response.
+ */
 export class Claim {
   readonly owner = `${process.pid}-${randomBytes(8).toString("hex")}`;
   readonly path: string;
@@ -55,6 +58,7 @@ export class Claim {
     session.claims.set(this.owner, this);
   }
 
+  /** Returns whether the claim is still valid, and records its loss if the session or the lease has ended. */
   check(): boolean {
     if (!this.session.isAlive()) this.lose("the session has ended");
     if (now() >= this.leaseEnd) this.lose("its lease has expired");
@@ -68,6 +72,7 @@ export class Claim {
     this.work.abort(this.loss);
   }
 
+  /** Replaces the end of the lease, and schedules a check for that time. */
   leaseUntil(end: number): void {
     if (this.loss) return;
     this.leaseEnd = end;
@@ -76,12 +81,14 @@ export class Claim {
     this.#lease.signal.addEventListener("abort", () => this.check());
   }
 
+  /** Unregisters the claim from the session, and stops its timer and any wait for its ticket. */
   forget(): void {
     this.session.claims.delete(this.owner);
     this.changed.abort();
     this.#lease?.dispose();
   }
 
+  /** Builds a request that identifies the grant by its session and token. */
   request(action: string, options?: object): Request {
     const owner = this.primitive === ELECTION ? undefined : this.owner;
     const body = { ...options, session: this.session.id, owner, [this.primitive.token]: this.token };

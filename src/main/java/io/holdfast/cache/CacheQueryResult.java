@@ -60,8 +60,30 @@ public sealed interface CacheQueryResult extends RemoteQueryResult {
             long basis)
             implements CacheQueryResult {
 
+        public static final EntryLookup NO_CACHE = withoutEntry(Kind.NO_CACHE, false, 0, 0);
+
         public EntryLookup {
             tags = List.copyOf(tags);
+        }
+
+        public static EntryLookup missing(boolean mayBeInStore, long changed, long basis) {
+            return withoutEntry(Kind.MISSING, mayBeInStore, changed, basis);
+        }
+
+        private static EntryLookup withoutEntry(Kind kind, boolean mayBeInStore, long changed, long basis) {
+            return new EntryLookup(
+                    kind,
+                    0,
+                    null,
+                    Freshness.NEVER_EXPIRES,
+                    List.of(),
+                    0,
+                    0,
+                    NEVER_EXPIRES,
+                    false,
+                    mayBeInStore,
+                    changed,
+                    basis);
         }
     }
 
@@ -95,7 +117,12 @@ public sealed interface CacheQueryResult extends RemoteQueryResult {
             boolean sweeping,
             Tally tally,
             @Nullable BackingStoreWatermark store)
-            implements CacheQueryResult {}
+            implements CacheQueryResult {
+
+        /** The view of a partition that the data group does not have. */
+        public static final PartView MISSING =
+                new PartView(false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, Tally.ZERO, null);
+    }
 
     /** Counters of a partition since it was created. */
     record Tally(
@@ -112,7 +139,10 @@ public sealed interface CacheQueryResult extends RemoteQueryResult {
             long refused,
             long writtenBack,
             long reloaded,
-            @Since(FeatureBound.RECLAMATION) long presumedPurged) {}
+            @Since(FeatureBound.RECLAMATION) long presumedPurged) {
+
+        public static final Tally ZERO = new Tally(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+    }
 
     record Victims(List<CacheCommand.Victim> victims) implements CacheQueryResult {
 

@@ -74,7 +74,10 @@ public interface QueueMirrorControl {
             long refused,
             long expired,
             String failure,
-            List<String> missing) {}
+            List<String> missing) {
+
+        public static final Restored NOT_STARTED = new Restored(false, 0, 0, 0, 0, "", List.of());
+    }
 
     View view();
 

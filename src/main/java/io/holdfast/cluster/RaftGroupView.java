@@ -32,6 +32,21 @@ public record RaftGroupView(
     /** Leaders send heartbeats several times a second, even when idle. */
     private static final long SILENCE_MILLIS_MAX = 2_000;
 
+    /** The view of a node that has not joined the group yet. */
+    public static RaftGroupView starting(String group) {
+        return withoutReplica(group, RaftRole.STARTING, 0, null, List.of());
+    }
+
+    /** The view of a node that is no member of the group. It is ready while it knows the leader. */
+    public static RaftGroupView absent(String group, long term, @Nullable ClusterNode leader, List<PeerView> peers) {
+        return withoutReplica(group, RaftRole.ABSENT, term, leader, peers);
+    }
+
+    private static RaftGroupView withoutReplica(
+            String group, RaftRole role, long term, @Nullable ClusterNode leader, List<PeerView> peers) {
+        return new RaftGroupView(group, "", role, leader != null, term, leader, -1, -1, -1, 0, "", -1, peers);
+    }
+
     /**
      * Whether this node is a follower that has not heard from its leader for a while. It then cannot know what has been
      * committed since, however small its lag seems.

@@ -50,7 +50,35 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
             @Since(FeatureBound.SCHEDULE_RUNS) int fullGroups,
             @Since(FeatureBound.SCHEDULE_RUNS) int schedules,
             @Since(FeatureBound.SCHEDULE_RUNS) int skippingSchedules)
-            implements QueueQueryResult {}
+            implements QueueQueryResult {
+
+        /** The view of a shard that the data group does not have. */
+        public static final ShardView MISSING = new ShardView(
+                false,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                false,
+                false,
+                0,
+                null,
+                Counts.ZERO,
+                null,
+                null,
+                false,
+                0,
+                0,
+                0,
+                0);
+    }
 
     /**
      * The effect of a shard's limits.
@@ -96,7 +124,10 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
             long cancelled,
             long purged,
             @Since(FeatureBound.REVISED_RULES) long deadExpired,
-            @Since(FeatureBound.TOPICS) long skipped) {}
+            @Since(FeatureBound.TOPICS) long skipped) {
+
+        public static final Counts ZERO = new Counts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+    }
 
     /** @param total messages that were dead when the task began */
     record RedriveView(String task, long total, long seen, long redriven, int perSecond) {}
@@ -142,7 +173,15 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
             String failure,
             long bytes,
             @Nullable Payload payload,
-            @Since(FeatureBound.TOPICS) @Nullable Waiting waiting) {}
+            @Since(FeatureBound.TOPICS) @Nullable Waiting waiting) {
+
+        /** A ready message that was never delivered, and has no group, priority or TTL. */
+        public static MessageView undelivered(
+                long message, long ageMillis, long bytes, @Nullable Payload payload, @Nullable Waiting waiting) {
+            return new MessageView(
+                    message, MessageState.READY, null, 0, 0, 0, ageMillis, 0, 0, "", "", "", bytes, payload, waiting);
+        }
+    }
 
     /** @param next the cursor to pass as {@code after} for the next page; empty on the last page */
     record GroupViews(List<GroupView> groups, String next) implements QueueQueryResult {
@@ -169,7 +208,13 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
             @Since(FeatureBound.ISOLATION) long dead,
             @Since(FeatureBound.ISOLATION) long oldestMillis,
             @Since(FeatureBound.ISOLATION) boolean sendingPaused,
-            @Since(FeatureBound.ISOLATION) boolean receivingPaused) {}
+            @Since(FeatureBound.ISOLATION) boolean receivingPaused) {
+
+        /** A group without messages, which can still be paused. */
+        public static GroupView empty(String group, boolean sendingPaused, boolean receivingPaused) {
+            return new GroupView(group, 0, 0, 0, true, null, 0, 0, sendingPaused, receivingPaused);
+        }
+    }
 
     /**
      * The age of the oldest ready message whose group cannot deliver, except behind a sender's delay.

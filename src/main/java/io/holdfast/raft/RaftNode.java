@@ -330,7 +330,7 @@ final class RaftNode {
     private RaftGroupView view(String name) {
         var group = groups.named(name);
         return group == null || identity().removed()
-                ? RaftGroupStatuses.starting(name)
+                ? RaftGroupView.starting(name)
                 : participation.show(RaftGroupStatuses.of(group, setup.members()));
     }
 

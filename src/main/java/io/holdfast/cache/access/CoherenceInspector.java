@@ -32,6 +32,10 @@ public interface CoherenceInspector {
         public AtNode {
             clients = List.copyOf(clients);
         }
+
+        public static AtNode unanswered(String node) {
+            return new AtNode(node, false, "", 0, false, 0, List.of());
+        }
     }
 
     /**

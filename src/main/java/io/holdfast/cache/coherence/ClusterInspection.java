@@ -37,7 +37,7 @@ final class ClusterInspection implements CoherenceInspector {
             var seen = asked.get(i).join() instanceof CoherenceMessage.EntryStatus status ? status : null;
             views.add(
                     seen == null
-                            ? new AtNode(nodes.get(i), false, "", 0, false, 0, List.of())
+                            ? AtNode.unanswered(nodes.get(i))
                             : new AtNode(
                                     nodes.get(i),
                                     true,

@@ -33,14 +33,15 @@ final class CoherenceSendQueue implements AutoCloseable {
     private static final int UNANSWERED_MAX = 8;
 
     private static final Duration TIMEOUT = Duration.ofMillis(500);
-    private static final Duration PAUSE = Duration.ofMillis(20);
+    private static final Duration FAILURE_BACKOFF = Duration.ofMillis(20);
 
     /** Handles messages to this node itself, and receives the acknowledgements of other nodes. */
     interface Listener {
 
         /** Answers a message as another node would. */
-        CoherenceMessage reply(CoherenceMessage question);
+        CoherenceMessage reply(CoherenceMessage request);
 
+        /** Called when a node has acknowledged orders, after a round trip of {@code nanos}. */
         void done(String node, CoherenceMessage.HomeBatch orders, CoherenceMessage.Done done, long nanos);
     }
 
@@ -84,21 +85,26 @@ final class CoherenceSendQueue implements AutoCloseable {
         this.threads = threads;
     }
 
+    /** Sends an invalidation or a downgrade from a home to a node. */
     void order(String node, String group, MessageToNode order) {
-        offer(node, new Order(group, order));
+        enqueue(node, new Order(group, order));
     }
 
-    /** @param offer is evaluated when the message is sent */
+    /**
+     * Sends the new value of an entry to a node that has requested a refresh.
+     *
+     * @param offer is evaluated when the message is sent
+     */
     void offer(String node, String group, Supplier<CoherenceMessage.Offer> offer) {
-        offer(node, new Refresh(group, offer));
+        enqueue(node, new Refresh(group, offer));
     }
 
     /** Sends an eviction hint or a delayed acknowledgement to a home. */
     void report(String node, String group, MessageToHome report) {
-        offer(node, new Report(group, report));
+        enqueue(node, new Report(group, report));
     }
 
-    private void offer(String node, Item item) {
+    private void enqueue(String node, Item item) {
         if (!queue(node).waiting().offer(item)) {
             LOG.debug("the queue for node {} is full; dropped: {}", node, item);
         }
@@ -128,6 +134,7 @@ final class CoherenceSendQueue implements AutoCloseable {
         }
     }
 
+    /** Sends up to three messages per group: delayed acknowledgements, then orders with refreshes, then eviction hints. */
     private void send(NodeQueue queue, List<Item> batch) throws InterruptedException {
         var byGroup = new LinkedHashMap<String, List<Item>>();
         batch.forEach(item ->
@@ -201,17 +208,17 @@ final class CoherenceSendQueue implements AutoCloseable {
     }
 
     private void sendAndAwait(String node, CoherenceMessage coherenceMessage) throws InterruptedException {
-        long asked = System.nanoTime();
+        long sentNanos = System.nanoTime();
         try {
             var answer =
                     node.equals(nodeMessenger.self()) ? listener.reply(coherenceMessage) : ask(node, coherenceMessage);
             if (coherenceMessage instanceof CoherenceMessage.HomeBatch orders
                     && answer instanceof CoherenceMessage.Done done) {
-                listener.done(node, orders, done, System.nanoTime() - asked);
+                listener.done(node, orders, done, System.nanoTime() - sentNanos);
             }
         } catch (ExecutionException e) {
             LOG.debug("node {} could not be reached", node, e);
-            Thread.sleep(PAUSE);
+            Thread.sleep(FAILURE_BACKOFF);
         }
     }
 

@@ -212,10 +212,10 @@ public final class CacheMachine implements Machine<CacheCommand>, QueryableMachi
             case CacheQuery.OfEntry entry ->
                 PartitionQueries.entry(find(entry.key().cache()), entry.key().key(), entry.late(), nowMillis);
             case CacheQuery.UseEntry(var key) -> PartitionQueries.use(find(key.cache()), key.key(), nowMillis);
-            case CacheQuery.SelectUnused select -> PartitionQueries.unused(find(select.cache()), select);
+            case CacheQuery.SelectUnused select -> PartitionQueries.selectVictims(find(select.cache()), select);
             case CacheQuery.OfPart of -> PartitionQueries.part(find(of.cache()), nowMillis);
             case CacheQuery.SelectVictims crowd ->
-                PartitionQueries.crowd(find(crowd.cache()), crowd.limit(), crowd.minimum());
+                PartitionQueries.oldestVictims(find(crowd.cache()), crowd.limit(), crowd.minimum());
             case CacheQuery.Dirty dirty -> PartitionQueries.dirty(find(dirty.cache()), dirty, nowMillis);
             case CacheQuery.Keys keys -> PartitionQueries.keys(find(keys.cache()), keys);
             case CacheQuery.OfPrefix(var cache, var prefix) -> PartitionQueries.prefix(find(cache), prefix, nowMillis);

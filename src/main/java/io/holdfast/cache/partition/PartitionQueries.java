@@ -18,7 +18,6 @@ import io.holdfast.cache.CacheQueryResult.Victims;
 import io.holdfast.cache.CacheResult.Reason;
 import io.holdfast.cache.CacheResult.Refused;
 import io.holdfast.cache.CacheSettings;
-import io.holdfast.cache.Freshness;
 import io.holdfast.core.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +31,7 @@ final class PartitionQueries {
 
     private PartitionQueries() {}
 
+    /** Looks up an entry, and counts the read for eviction. That count is not replicated. */
     static EntryLookup use(@Nullable CachePartition partition, String key, long now) {
         var row = partition == null ? null : partition.rows.get(key);
         if (row != null) {
@@ -40,13 +40,13 @@ final class PartitionQueries {
         return entry(partition, key, false, now);
     }
 
-    static EntryLookup entry(@Nullable CachePartition partition, String key, boolean late, long now) {
+    static EntryLookup entry(@Nullable CachePartition partition, String key, boolean acceptsExpired, long now) {
         if (partition == null) {
-            return nothing(Kind.NO_CACHE, false, 0, 0);
+            return EntryLookup.NO_CACHE;
         }
         var row = partition.rows.get(key);
-        if (row == null || row.isGone() || hasEnded(partition, row)) {
-            return nothing(Kind.MISSING, partition.mayBeInStore(row), lastChange(partition, row), partition.touched);
+        if (row == null || row.isGone() || isPurged(partition, row)) {
+            return EntryLookup.missing(partition.mayBeInStore(row), lastChange(partition, row), partition.touched);
         }
         long freshUntil = freshUntil(partition, row);
         long dueMillis = dueMillis(row, freshUntil);
@@ -54,12 +54,12 @@ final class PartitionQueries {
         return new EntryLookup(
                 kind,
                 row.version,
-                hasContent(row) && (late || kind != Kind.DUE) ? partition.storage.content(key) : null,
+                hasContent(row) && (acceptsExpired || kind != Kind.DUE) ? partition.storage.content(key) : null,
                 row.freshness,
                 row.tags,
                 Math.max(0, now - row.written),
-                left(freshUntil, now),
-                left(dueMillis, now),
+                remainingMillis(freshUntil, now),
+                remainingMillis(dueMillis, now),
                 partition.isUnwritten(row),
                 false,
                 Math.max(row.changed, partition.tagPurges.last(row.tags)),
@@ -75,7 +75,7 @@ final class PartitionQueries {
         if (ifVersion == CacheCommand.ANY_VERSION) {
             return null;
         }
-        if (row == null || row.isGone() || hasEnded(partition, row)) {
+        if (row == null || row.isGone() || isPurged(partition, row)) {
             // With a backing store, the outcome is uncertain: it depends on purges applied before the command.
             boolean isCertain = ifVersion != CacheCommand.NO_VERSION && !partition.isBacked();
             return isCertain ? new Refused(Reason.VERSION_DIFFERS, 0) : null;
@@ -89,8 +89,9 @@ final class PartitionQueries {
         return Math.min(row.freshUntil, partition.tagPurges.staleSince(row.version, row.tags));
     }
 
+    /** The time at which the entry changes its kind or expires. */
     private static long dueMillis(EntryRow row, long freshUntil) {
-        return freshUntil == row.freshUntil ? row.due : dueOf(row, freshUntil);
+        return freshUntil == row.freshUntil ? row.due : endOfStaleWindow(row, freshUntil);
     }
 
     private static long lastChange(CachePartition partition, @Nullable EntryRow row) {
@@ -98,27 +99,11 @@ final class PartitionQueries {
         return row == null ? floor : Math.max(floor, Math.max(row.changed, partition.tagPurges.last(row.tags)));
     }
 
-    private static long dueOf(EntryRow row, long freshUntil) {
+    private static long endOfStaleWindow(EntryRow row, long freshUntil) {
         long window = row.kind == EntryRow.Kind.STALE_IF_ERROR
                 ? Math.max(row.freshness.staleMillis(), row.freshness.errorMillis())
                 : row.freshness.staleMillis();
         return EntryRow.later(freshUntil, window);
-    }
-
-    private static EntryLookup nothing(Kind kind, boolean mayBeInStore, long changed, long basis) {
-        return new EntryLookup(
-                kind,
-                0,
-                null,
-                Freshness.NEVER_EXPIRES,
-                List.of(),
-                0,
-                0,
-                CacheQueryResult.NEVER_EXPIRES,
-                false,
-                mayBeInStore,
-                changed,
-                basis);
     }
 
     private static boolean hasContent(EntryRow row) {
@@ -134,17 +119,18 @@ final class PartitionQueries {
         };
     }
 
-    private static long left(long until, long now) {
+    private static long remainingMillis(long until, long now) {
         return until == EntryRow.NEVER ? CacheQueryResult.NEVER_EXPIRES : until - now;
     }
 
-    private static boolean hasEnded(CachePartition partition, EntryRow row) {
+    /** Whether a clear or a hard purge of a tag has removed the entry, although its row has not been swept yet. */
+    private static boolean isPurged(CachePartition partition, EntryRow row) {
         return row.version < partition.clearFloor || partition.tagPurges.ending(row.version, row.tags) != null;
     }
 
     static PartView part(@Nullable CachePartition partition, long now) {
         if (partition == null) {
-            return new PartView(false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, new PartitionCounters().view(), null);
+            return PartView.MISSING;
         }
         return new PartView(
                 true,
@@ -165,34 +151,40 @@ final class PartitionQueries {
                 partition.isBacked() ? partition.store : null);
     }
 
-    static CacheQueryResult.Selection unused(@Nullable CachePartition partition, CacheQuery.SelectUnused asked) {
+    static CacheQueryResult.Selection selectVictims(@Nullable CachePartition partition, CacheQuery.SelectUnused query) {
         if (partition != null && partition.settings.eviction() == CacheSettings.EvictionOrder.USE) {
-            var selection = partition.evictionOrder.select(asked.uses(), asked.lookahead(), asked.minimum());
+            var selection = partition.evictionOrder.select(query.uses(), query.lookahead(), query.minimum());
             // It is also empty if dirty rows fill the front of the queues.
             if (!selection.victims().isEmpty()) {
                 return selection;
             }
         }
         return new CacheQueryResult.Selection(
-                crowd(partition, CacheLimits.EVICTION_MAX, asked.minimum()).victims(), List.of());
+                oldestVictims(partition, CacheLimits.EVICTION_MAX, query.minimum())
+                        .victims(),
+                List.of());
     }
 
-    static Victims crowd(@Nullable CachePartition partition, int limit, int minimum) {
+    /**
+     * Selects the least recently written entries until the rest fits the partition, and at least {@code minimum}.
+     * Entries that have not been written back are skipped, because evicting them would lose them.
+     */
+    static Victims oldestVictims(@Nullable CachePartition partition, int limit, int minimum) {
         var victims = new ArrayList<CacheCommand.Victim>();
-        long over = partition == null ? 0 : partition.bytes - partition.bytesMax;
+        long excessBytes = partition == null ? 0 : partition.bytes - partition.bytesMax;
         if (partition == null || !partition.settings.evicts()) {
             return new Victims(victims);
         }
-        int looked = 0;
+        int scanned = 0;
         for (var row : partition.byVersion) {
-            if ((over <= 0 && victims.size() >= minimum)
+            if ((excessBytes <= 0 && victims.size() >= minimum)
                     || victims.size() == limit
-                    || looked++ == CacheLimits.STEP_MAX) {
+                    || scanned++ == CacheLimits.STEP_MAX) {
                 break;
             }
             if (!partition.isUnwritten(row)) {
                 victims.add(new CacheCommand.Victim(row.key, row.version));
-                over -= row.bytes();
+                excessBytes -= row.bytes();
             }
         }
         return new Victims(victims);
@@ -204,23 +196,23 @@ final class PartitionQueries {
      * because earlier rows may still be added after that. So the first row stays first until it is clean or changed,
      * and a later attempt to write it includes everything that an earlier one did.
      */
-    static DirtyRows dirty(@Nullable CachePartition partition, CacheQuery.Dirty asked, long now) {
+    static DirtyRows dirty(@Nullable CachePartition partition, CacheQuery.Dirty query, long now) {
         var rows = new ArrayList<DirtyRow>();
         if (partition == null) {
             return new DirtyRows(rows, 0);
         }
-        var after = new EntryRow(asked.key());
-        after.version = asked.version();
+        var after = new EntryRow(query.key());
+        after.version = query.version();
         long bytes = 0;
-        int looked = 0;
+        int scanned = 0;
         for (var row : partition.dirty.tailSet(after, false)) {
-            if (looked++ == CacheLimits.STEP_MAX
-                    || rows.size() == asked.limit()
+            if (scanned++ == CacheLimits.STEP_MAX
+                    || rows.size() == query.limit()
                     || !partition.fullWriteBack.hasPassed(row)
                     || bytes > CacheLimits.BATCH_BYTES_MAX - CacheLimits.VALUE_BYTES_MAX) {
                 break;
             }
-            if (row.isGone() || !hasEnded(partition, row)) {
+            if (row.isGone() || !isPurged(partition, row)) {
                 bytes += row.weight();
                 rows.add(dirty(partition, row, now));
             }
@@ -239,29 +231,29 @@ final class PartitionQueries {
                 row.isGone(),
                 row.freshness,
                 row.tags,
-                left(until, now));
+                remainingMillis(until, now));
     }
 
-    static KeyPage keys(@Nullable CachePartition partition, CacheQuery.Keys asked) {
+    static KeyPage keys(@Nullable CachePartition partition, CacheQuery.Keys query) {
         var keys = new ArrayList<KeyMark>();
         if (partition == null) {
             return new KeyPage(keys, null);
         }
-        int looked = 0;
-        var last = asked.after();
-        var prefix = asked.prefix() == null ? "" : asked.prefix();
-        var rest = prefix.compareTo(asked.after()) > 0
+        int scanned = 0;
+        var last = query.after();
+        var prefix = query.prefix() == null ? "" : query.prefix();
+        var rest = prefix.compareTo(query.after()) > 0
                 ? partition.rows.tailMap(prefix, true)
-                : partition.rows.tailMap(asked.after(), false);
+                : partition.rows.tailMap(query.after(), false);
         for (var row : rest.values()) {
             if (!row.key.startsWith(prefix)) {
                 break;
             }
-            if (keys.size() == asked.limit() || looked++ == CacheLimits.STEP_MAX) {
+            if (keys.size() == query.limit() || scanned++ == CacheLimits.STEP_MAX) {
                 return new KeyPage(keys, last);
             }
             last = row.key;
-            if (!row.isGone() && !hasEnded(partition, row)) {
+            if (!row.isGone() && !isPurged(partition, row)) {
                 keys.add(new KeyMark(row.key, row.version, kindOf(row), row.size));
             }
         }
@@ -279,17 +271,17 @@ final class PartitionQueries {
             if (!row.key.startsWith(prefix)) {
                 break;
             }
-            if (row.kind == EntryRow.Kind.PRESENT && !hasEnded(partition, row)) {
+            if (row.kind == EntryRow.Kind.PRESENT && !isPurged(partition, row)) {
                 long freshUntil = freshUntil(partition, row);
                 due = Math.min(due, dueMillis(row, freshUntil));
                 bytes += Text.bytesOf(row.key) + row.size;
                 if (entries.size() == CacheLimits.VIEW_ENTRIES_MAX || bytes > CacheLimits.VIEW_BYTES_MAX) {
-                    return new PrefixEntries(partition.birth, List.of(), true, left(due, now));
+                    return new PrefixEntries(partition.birth, List.of(), true, remainingMillis(due, now));
                 }
                 entries.add(
                         new PrefixEntry(row.key, row.version, partition.storage.content(row.key), freshUntil <= now));
             }
         }
-        return new PrefixEntries(partition.birth, entries, false, left(due, now));
+        return new PrefixEntries(partition.birth, entries, false, remainingMillis(due, now));
     }
 }

@@ -56,7 +56,7 @@ final class QueueRestore {
     private final FeatureLevel featureLevel;
     private final @Nullable SlotTable table;
 
-    private volatile Restored restored = new Restored(false, 0, 0, 0, 0, "", List.of());
+    private volatile Restored restored = Restored.NOT_STARTED;
 
     QueueRestore(
             CoordinationGroup coordinationGroup,

@@ -101,7 +101,7 @@ final class GroupQueries {
         boolean receivingPaused = state.groupPauses.receiving(name).active();
         var group = state.groups.find(name);
         if (group == null) {
-            return new GroupView(name, 0, 0, 0, true, null, 0, 0, sendingPaused, receivingPaused);
+            return GroupView.empty(name, sendingPaused, receivingPaused);
         }
         boolean hasDetails = state.follows(FeatureBound.ISOLATION);
         return new GroupView(

@@ -35,35 +35,31 @@ final class ShardQueries {
     }
 
     /** @param shard null if the data group has no such shard */
-    static QueueQueryResult answer(@Nullable ShardState shard, QueueQuery<?> asked, long nowMillis) {
+    static QueueQueryResult answer(@Nullable ShardState shard, QueueQuery<?> query, long nowMillis) {
         if (shard == null) {
-            return switch (asked) {
-                case QueueQuery.OfShard _ -> nothing();
+            return switch (query) {
+                case QueueQuery.OfShard _ -> ShardView.MISSING;
                 case QueueQuery.Holders _ -> new QueueQueryResult.HolderCounts(List.of());
                 case QueueQuery.CheckAvailability _ -> new QueueQueryResult.Availability(false, 0, 0);
-                case QueueQuery.ListShards _ -> throw new IllegalStateException("answered before");
+                case QueueQuery.ListShards _ ->
+                    throw new IllegalStateException("ListShards is not a query about one shard");
                 case QueueQuery.Groups _ -> new QueueQueryResult.GroupViews(List.of(), "");
                 case QueueQuery.OldestBlocked _ -> new QueueQueryResult.BlockedAge(0, "");
                 case QueueQuery.OfMessage _, QueueQuery.Peek _ -> new QueueQueryResult.Messages(List.of(), 0);
             };
         }
-        var views = new ShardQueries(shard, new MessageLifecycle(shard), nowMillis);
-        return switch (asked) {
-            case QueueQuery.OfShard _ -> views.shard();
-            case QueueQuery.Holders _ -> views.holders();
-            case QueueQuery.OfMessage one -> views.message(one.message());
-            case QueueQuery.Peek peek -> views.peek(peek);
+        var queries = new ShardQueries(shard, new MessageLifecycle(shard), nowMillis);
+        return switch (query) {
+            case QueueQuery.OfShard _ -> queries.shard();
+            case QueueQuery.Holders _ -> queries.holders();
+            case QueueQuery.OfMessage one -> queries.message(one.message());
+            case QueueQuery.Peek peek -> queries.peek(peek);
             case QueueQuery.Groups groups -> new GroupQueries(shard, nowMillis).page(groups);
             case QueueQuery.OldestBlocked page -> new GroupQueries(shard, nowMillis).oldestBlocked(page.after());
             case QueueQuery.CheckAvailability _ -> new DeliveryOutlook(shard, nowMillis).availability();
-            case QueueQuery.ListShards _ -> throw new IllegalStateException("answered before");
+            case QueueQuery.ListShards _ ->
+                throw new IllegalStateException("ListShards is not a query about one shard");
         };
-    }
-
-    private static ShardView nothing() {
-        var counts = new ShardCounters().counts();
-        return new ShardView(
-                false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, false, 0, null, counts, null, null, false, 0, 0, 0, 0);
     }
 
     private ShardView shard() {
@@ -122,7 +118,7 @@ final class ShardQueries {
     private HolderCounts holders() {
         var counts = new TreeMap<String, Integer>();
         int row = state.inFlight.first();
-        for (int looked = 0; row != MessageSlab.NONE && looked < QueueLimits.SCAN_MAX; looked++) {
+        for (int scanned = 0; row != MessageSlab.NONE && scanned < QueueLimits.SCAN_MAX; scanned++) {
             counts.merge(MessageHeader.consumer(state.storage.header(state.slab.number(row))), 1, Integer::sum);
             row = state.slab.behind(row);
         }
@@ -140,13 +136,15 @@ final class ShardQueries {
         return new Messages(paged == null ? List.of() : List.of(view(paged, true)), 0);
     }
 
+    /** Merges the messages in memory with those that are paged out, in the order of their numbers. */
     private Messages peek(QueueQuery.Peek peek) {
         var views = new ArrayList<MessageView>();
         var paged = new ArrayDeque<BacklogPaging.Paged>();
+        // Only ready messages without a group are paged out.
         boolean morePaged = peek.group() == null && (peek.state() == null || peek.state() == MessageState.READY);
         int row = state.index.higher(peek.after());
         long last = peek.after();
-        for (int looked = 0; ; looked++) {
+        for (int scanned = 0; ; scanned++) {
             if (morePaged && paged.isEmpty()) {
                 paged.addAll(state.paging.after(last, peek.limit()));
                 morePaged = !paged.isEmpty();
@@ -154,7 +152,7 @@ final class ShardQueries {
             if (row == MessageSlab.NONE && paged.isEmpty()) {
                 return new Messages(views, 0);
             }
-            if (looked == QueueLimits.SCAN_MAX || views.size() == peek.limit()) {
+            if (scanned == QueueLimits.SCAN_MAX || views.size() == peek.limit()) {
                 return new Messages(views, last);
             }
             var next = paged.peekFirst();
@@ -164,7 +162,7 @@ final class ShardQueries {
                 views.add(view(next, peek.payloads()));
             } else {
                 last = state.slab.number(row);
-                if (isAsked(peek, row)) {
+                if (matchesFilter(peek, row)) {
                     views.add(view(row, peek.payloads()));
                 }
                 row = state.index.higher(last);
@@ -177,25 +175,15 @@ final class ShardQueries {
         var slab = new MessageSlab();
         int row = slab.take(paged.number());
         MessageHeader.unpack(paged.header(), slab, row, state.groups);
-        return new MessageView(
+        return MessageView.undelivered(
                 paged.number(),
-                MessageState.READY,
-                null,
-                0,
-                0,
-                0,
                 now - slab.sent(row),
-                0,
-                0,
-                "",
-                DeadLetterReason.NONE.reason,
-                "",
                 slab.size(row),
                 withPayload ? state.storage.payload(paged.number()) : null,
                 outlook.ofShard());
     }
 
-    private boolean isAsked(QueueQuery.Peek peek, int row) {
+    private boolean matchesFilter(QueueQuery.Peek peek, int row) {
         if (peek.state() != null && peek.state() != state.slab.state(row)) {
             return false;
         }
@@ -210,11 +198,11 @@ final class ShardQueries {
         var slab = state.slab;
         long number = slab.number(row);
         var group = state.groups.of(row);
-        var inState = slab.state(row);
-        boolean timed = inState == MessageState.DELAYED || inState == MessageState.IN_FLIGHT;
+        var messageState = slab.state(row);
+        boolean timed = messageState == MessageState.DELAYED || messageState == MessageState.IN_FLIGHT;
         return new MessageView(
                 number,
-                inState,
+                messageState,
                 group == null ? null : group.name,
                 slab.priority(row),
                 slab.attempts(row),
@@ -222,7 +210,7 @@ final class ShardQueries {
                 now - slab.sent(row),
                 timed ? outlook.remaining(slab.deadline(row)) : 0,
                 outlook.remaining(slab.expires(row)),
-                inState == MessageState.IN_FLIGHT ? MessageHeader.consumer(state.storage.header(number)) : "",
+                messageState == MessageState.IN_FLIGHT ? MessageHeader.consumer(state.storage.header(number)) : "",
                 lifecycle.notes.reasonOf(row),
                 lifecycle.notes.failureOf(row),
                 slab.size(row),

@@ -21,15 +21,10 @@ public final class RaftGroupStatuses {
 
     private RaftGroupStatuses() {}
 
-    /** The status of a group on a node that has not joined yet. */
-    public static RaftGroupView starting(String group) {
-        return new RaftGroupView(group, "", RaftRole.STARTING, false, 0, null, -1, -1, -1, 0, "", -1, List.of());
-    }
-
     public static RaftGroupView of(LocalGroup group, PeerDirectory peerDirectory) {
         var here = group.division();
         if (here == null) {
-            return starting(group.name());
+            return RaftGroupView.starting(group.name());
         }
         var info = here.getInfo();
         // Read the term before the role, so that a deposed leader is not shown as the leader of its successor's term.

@@ -6,7 +6,6 @@ import io.holdfast.cluster.RaftRole;
 import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.NodeRegistry;
-import io.holdfast.raft.group.RaftGroupStatuses;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerResponse;
 import java.util.List;
@@ -60,27 +59,13 @@ final class RemoteGroupViews {
     static RaftGroupView coordination(MetadataCopy copy, PeerDirectory peerDirectory) {
         var last = copy.last();
         if (last == null) {
-            return RaftGroupStatuses.starting(LocalGroups.COORDINATION);
+            return RaftGroupView.starting(LocalGroups.COORDINATION);
         }
         var group = new PeerResponse.Led(
                 LocalGroups.COORDINATION,
                 last.response().term(),
                 last.response().voters());
-        var leader = copy.leader();
-        return new RaftGroupView(
-                group.group(),
-                "",
-                RaftRole.ABSENT,
-                leader != null,
-                group.term(),
-                leader,
-                -1,
-                -1,
-                -1,
-                0,
-                "",
-                -1,
-                peers(peerDirectory, group));
+        return RaftGroupView.absent(group.group(), group.term(), copy.leader(), peers(peerDirectory, group));
     }
 
     private static long term(PeerResponse.@Nullable Led led) {
