@@ -46,6 +46,7 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
     private final Supplier<Channel> channel;
 
     private final @Nullable ReplicaStateMachine machine;
+    private final SnapshotRetention retention;
     private final long createdNanos = System.nanoTime();
     private final AppendPace pace = new AppendPace(createdNanos);
     private final Semaphore wakeUps = new Semaphore(0);
@@ -66,6 +67,7 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
         super(server, leader, follower);
         this.channel = channel;
         this.machine = server.getStateMachine() instanceof ReplicaStateMachine own ? own : null;
+        this.retention = new SnapshotRetention(machine == null ? null : machine.getStateMachineStorage());
     }
 
     @Override
@@ -75,11 +77,15 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
                 if (pace.untilRetry(System.nanoTime()) == 0) {
                     step();
                 }
+                retention.followerReached(
+                        getFollower().getMatchIndex(),
+                        getFollower().getLastRpcResponseTime().elapsedTimeMs());
                 if (wakeUps.tryAcquire(waitMillis(), TimeUnit.MILLISECONDS)) {
                     wakeUps.drainPermits();
                 }
             }
         } finally {
+            retention.release();
             locked(this::disconnect);
         }
     }
@@ -305,7 +311,8 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
     private void install(SnapshotInfo snapshot) throws InterruptedException {
         // Ensures that no entry is sent meanwhile, and no late reply moves the follower's indexes.
         locked(this::disconnect);
-        try (var heartbeats = new SnapshotHeartbeats(this, channel.get(), machine, snapshot.getIndex())) {
+        retention.retain(snapshot.getIndex());
+        try (var heartbeats = new SnapshotHeartbeats(this, channel.get(), machine)) {
             SnapshotTransfer.run(
                     this,
                     heartbeats,
@@ -315,7 +322,9 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
                 getFollower().setSnapshotIndex(snapshot.getIndex());
                 getFollower().setAttemptedToInstallSnapshot();
             });
+            retention.installed(getRaftLog().getNextIndex() - 1);
         } catch (IOException | IllegalStateException e) {
+            retention.release();
             LOGGER.debug("{}: snapshot {} was not installed", this, snapshot.getIndex(), e);
             locked(() -> pace.snapshotFailed(System.nanoTime()));
         }

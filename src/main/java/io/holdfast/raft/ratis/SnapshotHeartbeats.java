@@ -20,17 +20,14 @@ final class SnapshotHeartbeats implements SnapshotTransfer.Callbacks, AppendStre
     private final LogAppender appender;
     private final Channel channel;
     private final @Nullable ReplicaStateMachine machine;
-    private final long snapshotIndex;
     private volatile @Nullable AppendStream stream;
     private long sentNanos = System.nanoTime() - INTERVAL_NANOS;
 
     /** @param machine is notified of the progress; null if the group has another kind of state machine */
-    SnapshotHeartbeats(
-            LogAppender appender, Channel channel, @Nullable ReplicaStateMachine machine, long snapshotIndex) {
+    SnapshotHeartbeats(LogAppender appender, Channel channel, @Nullable ReplicaStateMachine machine) {
         this.appender = appender;
         this.channel = channel;
         this.machine = machine;
-        this.snapshotIndex = snapshotIndex;
         progressed();
     }
 
@@ -61,7 +58,6 @@ final class SnapshotHeartbeats implements SnapshotTransfer.Callbacks, AppendStre
     public void progressed() {
         if (machine != null) {
             machine.followerTransfers().progressed(appender.getFollowerId().toString());
-            machine.getStateMachineStorage().noteSending(snapshotIndex);
         }
     }
 

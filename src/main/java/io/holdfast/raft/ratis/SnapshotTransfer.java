@@ -31,8 +31,8 @@ final class SnapshotTransfer extends ClientCall.Listener<InstallSnapshotReplyPro
     }
 
     static final int UNANSWERED_MAX = 8;
+    static final long REPLY_SECONDS = 30;
     private static final long POLL_MILLIS = 50;
-    private static final long REPLY_SECONDS = 30;
 
     private final LogAppender appender;
     private final Callbacks companion;

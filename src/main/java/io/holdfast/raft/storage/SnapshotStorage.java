@@ -9,11 +9,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
@@ -31,9 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SnapshotStorage extends SimpleStateMachineStorage {
 
-    /** The time limit for one chunk of a snapshot; a slower follower has to start over. */
-    private static final long SENDING_NANOS = TimeUnit.SECONDS.toNanos(30);
-
     /** The number of snapshots to keep: the newest, and one to fall back on if it is damaged. */
     private static final int KEPT = 2;
 
@@ -43,12 +39,26 @@ public final class SnapshotStorage extends SimpleStateMachineStorage {
     private volatile Path directory = Path.of("");
     private volatile boolean none;
 
-    /** When a part of a snapshot was last sent, by the snapshot's index. */
-    private final Map<Long, Long> sentNanos = new ConcurrentHashMap<>();
+    private final Set<Sending> sendings = ConcurrentHashMap.newKeySet();
 
     /** @param hasStores whether the group keeps stores on disk */
     public SnapshotStorage(boolean hasStores) {
         this.hasStores = hasStores;
+    }
+
+    /** Keeps a snapshot that is being sent to one follower, and postpones new ones, until it is closed. */
+    public final class Sending implements AutoCloseable {
+
+        private final long index;
+
+        private Sending(long index) {
+            this.index = index;
+        }
+
+        @Override
+        public void close() {
+            sendings.remove(this);
+        }
     }
 
     /** A snapshot with all the files that Ratis has to send. */
@@ -63,7 +73,6 @@ public final class SnapshotStorage extends SimpleStateMachineStorage {
 
         @Override
         public List<FileInfo> getFiles() {
-
             return files;
         }
 
@@ -123,21 +132,21 @@ public final class SnapshotStorage extends SimpleStateMachineStorage {
         return latest == null ? -1 : latest.getIndex();
     }
 
-    /** Records that the snapshot with this index is being sent; called for each of its chunks. */
-    public void noteSending(long index) {
-        sentNanos.put(index, System.nanoTime());
+    /** Records that the snapshot with this index is being sent. */
+    public Sending startSending(long index) {
+        var sending = new Sending(index);
+        sendings.add(sending);
+        return sending;
     }
 
     /** The index of the oldest snapshot that is being sent; empty if none is. */
     private OptionalLong oldestSent() {
-        long now = System.nanoTime();
-        sentNanos.values().removeIf(nanos -> now - nanos >= SENDING_NANOS);
-        return sentNanos.keySet().stream().mapToLong(Long::longValue).min();
+        return sendings.stream().mapToLong(sending -> sending.index).min();
     }
 
     /** Whether a snapshot is being sent to a follower; it must not be removed meanwhile. */
     public boolean isSending() {
-        return oldestSent().isPresent();
+        return !sendings.isEmpty();
     }
 
     /**

@@ -102,7 +102,7 @@ class BackgroundSnapshotsTest {
             storage.init(disk);
             var snapshots = snapshots(LOCKS, storage, (_, _) -> {});
             snapshots.loaded(4);
-            storage.noteSending(4);
+            storage.startSending(4);
 
             snapshots.want();
             assertThat(snapshots.isUnderWay()).isTrue();

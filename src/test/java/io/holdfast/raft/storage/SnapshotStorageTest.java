@@ -53,11 +53,6 @@ class SnapshotStorageTest {
         storage.updateLatestSnapshot(new SingleFileSnapshotInfo(info, 1, index));
     }
 
-    /** Simulates a leader sending one chunk. */
-    private void send() {
-        storage.noteSending(storage.newestIndex());
-    }
-
     private List<Long> kept() throws IOException {
         var kept = new ArrayList<Long>();
         for (long index = 1; index < 10; index++) {
@@ -84,7 +79,7 @@ class SnapshotStorageTest {
         take(1);
         take(2);
         take(3);
-        send();
+        var sending = storage.startSending(3);
         take(4);
         take(5);
         take(6);
@@ -93,5 +88,10 @@ class SnapshotStorageTest {
 
         assertThat(storage.isSending()).isTrue();
         assertThat(kept()).containsExactly(3L, 4L, 5L, 6L);
+
+        sending.close();
+        storage.retain(HIGH_TOLERANCE);
+
+        assertThat(kept()).containsExactly(5L, 6L);
     }
 }
