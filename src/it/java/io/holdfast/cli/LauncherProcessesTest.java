@@ -70,6 +70,18 @@ class LauncherProcessesTest {
     }
 
     @Test
+    void statusDoesNotCountANodeThatDoesNotAnswer() {
+        succeeded(launcher.run(TIMEOUT, "up"));
+
+        var status = launcher.shell(
+                TIMEOUT, "pid=$(cat .holdfast/n3/pid); kill -STOP $pid; ./holdfast status; kill -CONT $pid");
+
+        assertThat(status.output())
+                .containsPattern("n3 +no answer")
+                .contains("2 of 3 nodes up: after one more failure the cluster has no majority");
+    }
+
+    @Test
     void killedCommandDoesNotBlockLaterCommands() throws IOException {
         Files.createDirectories(home.resolve(".holdfast"));
         Files.createSymbolicLink(home.resolve(".holdfast/busy"), Path.of("999999999"));
