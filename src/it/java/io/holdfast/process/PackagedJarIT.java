@@ -29,4 +29,11 @@ class PackagedJarIT {
         assertThat(process.inputReader().readAllAsString()).contains("Starts a Holdfast node");
         assertThat(process.waitFor()).isZero();
     }
+
+    @Test
+    void aNodeFromTheExtractedJarDoesNotAdviseExtraction() {
+        try (var cluster = ProcessCluster.open(ClusterPlan.of("extracted", 1).asProcesses())) {
+            assertThat(cluster.logs("n1")).contains("starting version=").doesNotContain("the jar is not extracted");
+        }
+    }
 }

@@ -72,7 +72,7 @@ class PlainJarIT {
     }
 
     @Test
-    void aNodePrintsItsUrlsWithoutJvmWarningsAndLoadsNoTracing() throws Exception {
+    void aNodePrintsItsUrlsAndAdvisesExtractionWithoutJvmWarningsOrTracing() throws Exception {
         int port = Ports.free();
         var process =
                 start("--server.port=" + port, "--holdfast.node.peer-port=" + Ports.free(), "--holdfast.data-groups=1");
@@ -89,6 +89,7 @@ class PlainJarIT {
             assertThat(read("output"))
                     .contains(
                             "starting version=",
+                            "the jar is not extracted",
                             "authentication=off tls=off",
                             "console=http://127.0.0.1:" + port + "/console/")
                     .doesNotContain("WARNING:");
