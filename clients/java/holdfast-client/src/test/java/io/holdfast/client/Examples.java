@@ -30,10 +30,11 @@ final class Examples {
     private Examples() {}
 
     static void readme(Ledger ledger, String entry) throws InterruptedException {
-        try (Holdfast holdfast = Holdfast.connect("http://127.0.0.1:8081", "http://127.0.0.1:8082")) {
-            try (Hold lock = holdfast.locks().acquire("invoices/4711", LockOptions.waiting(Duration.ofSeconds(5)))) {
-                ledger.write(entry, lock.token()); // the ledger rejects older fencing tokens
-            }
+        String[] nodes = {"http://127.0.0.1:8081", "http://127.0.0.1:8082"};
+        var options = LockOptions.waiting(Duration.ofSeconds(5));
+        try (Holdfast holdfast = Holdfast.connect(nodes);
+                Hold lock = holdfast.locks().acquire("invoice", options)) {
+            ledger.write(entry, lock.token()); // rejects older tokens
         }
     }
 
