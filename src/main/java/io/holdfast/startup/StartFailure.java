@@ -10,15 +10,18 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ExitCodeGenerator;
+import org.springframework.boot.context.config.ConfigDataException;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.validation.BindValidationException;
 import org.springframework.boot.ssl.NoSuchSslBundleException;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.validation.FieldError;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
 
 /**
  * A startup failure that an operator can fix.
@@ -34,11 +37,13 @@ public record StartFailure(String message, int exitCode) {
     /** The exit code if this user may not read or write a file that the node needs. */
     static final int ACCESS_DENIED = 77;
 
+    private static final Pattern SSL_BUNDLE_CLASS =
+            Pattern.compile("org\\.springframework\\.boot\\.(autoconfigure\\.)?ssl\\.");
     private static final Path SELF = Path.of("/proc/self");
     private static final String OWN_DIRECTORY =
             "create a dedicated directory for this user, and set holdfast.node.data-dir to it";
 
-    /** Finds the cause that carries an exit code or reports an inaccessible file; null if there is none. */
+    /** Finds the cause that carries an exit code, or reports an invalid setting or an unusable file; null if there is none. */
     public static @Nullable StartFailure of(Throwable failure) {
         for (var cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof ExitCodeGenerator generator) {
@@ -56,8 +61,34 @@ public record StartFailure(String message, int exitCode) {
             if (cause instanceof BindException unbound) {
                 return new StartFailure(explain(unbound), CONFIGURATION_REFUSED);
             }
+            if (cause instanceof MarkedYAMLException malformed) {
+                return new StartFailure(explain(malformed), CONFIGURATION_REFUSED);
+            }
+            if (cause instanceof ConfigDataException unusable) {
+                return new StartFailure(String.valueOf(unusable.getMessage()), CONFIGURATION_REFUSED);
+            }
+            if (isThrownBySslBundle(cause)) {
+                return new StartFailure(
+                        "a certificate or key cannot be loaded (%s); check the files named under spring.ssl.bundle"
+                                .formatted(NestedExceptionUtils.getMostSpecificCause(cause)
+                                        .getMessage()),
+                        CONFIGURATION_REFUSED);
+            }
         }
         return null;
+    }
+
+    /** Omits the excerpt in the exception's message, which may show a secret. */
+    private static String explain(MarkedYAMLException malformed) {
+        return "a YAML configuration file is not valid at or before line %d (%s); write each setting once, as NAME: VALUE"
+                .formatted(malformed.getProblemMark().getLine() + 1, malformed.getProblem());
+    }
+
+    /** Spring Boot has no exception type for these failures. */
+    private static boolean isThrownBySslBundle(Throwable cause) {
+        var frames = cause.getStackTrace();
+        return frames.length > 0
+                && SSL_BUNDLE_CLASS.matcher(frames[0].getClassName()).lookingAt();
     }
 
     private static String explain(BindException unbound) {

@@ -1,6 +1,7 @@
 package io.holdfast.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -16,6 +17,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.ExitCodeGenerator;
+import org.springframework.boot.context.config.ConfigDataLocation;
+import org.springframework.boot.context.config.ConfigDataLocationNotFoundException;
+import org.springframework.boot.env.YamlPropertySourceLoader;
+import org.springframework.boot.ssl.pem.PemSslStoreBundle;
+import org.springframework.boot.ssl.pem.PemSslStoreDetails;
+import org.springframework.core.io.FileSystemResource;
 
 /** Tests the log message and the exit code of a failed start. */
 class StartFailureTest {
@@ -43,6 +50,36 @@ class StartFailureTest {
     void aCauseWithAnExitCodeIsReported() {
         assertThat(StartFailure.of(new IllegalStateException("a bean failed", new Refusal())))
                 .isEqualTo(new StartFailure("holdfast.node.id is ''", 78));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"server.port: 8080\nholdfast.security.admin-key=hf_secret\n", "a: hf_secret\nb: 1\na: 2\n"})
+    void malformedYamlIsReportedWithItsLineButWithoutItsValues(String content) throws IOException {
+        var file = new FileSystemResource(Files.writeString(data.resolve("application.yaml"), content));
+
+        var failure = StartFailure.of(catchThrowable(() -> new YamlPropertySourceLoader().load("test", file)));
+
+        assertThat(failure.exitCode()).isEqualTo(78);
+        assertThat(failure.message()).contains("line 3", "NAME: VALUE").doesNotContain("hf_secret", "\n");
+    }
+
+    @Test
+    void aMissingConfigurationFileIsReported() {
+        var failure = StartFailure.of(new ConfigDataLocationNotFoundException(ConfigDataLocation.of("file:/a.yaml")));
+
+        assertThat(failure.exitCode()).isEqualTo(78);
+        assertThat(failure.message()).contains("file:/a.yaml");
+    }
+
+    @Test
+    void aMissingCertificateIsReportedWithItsPath() {
+        var file = data.resolve("n4.pem");
+        var details = PemSslStoreDetails.forCertificate("file:" + file);
+
+        var failure = StartFailure.of(catchThrowable(() -> new PemSslStoreBundle(details, null).getKeyStore()));
+
+        assertThat(failure.exitCode()).isEqualTo(78);
+        assertThat(failure.message()).contains(file.toString(), "spring.ssl.bundle");
     }
 
     @Test
