@@ -42,9 +42,6 @@ public final class RocksStorage implements AutoCloseable {
     /** The number of rows that are merged at a time; writers wait for them. */
     private static final int ROWS_AT_A_TIME = 32;
 
-    /** The number of pending deletions that triggers an immediate flush. */
-    private static final long REMOVALS_WAITING_MAX = 256;
-
     private enum Phase {
         FROZEN,
         MERGING
@@ -61,7 +58,7 @@ public final class RocksStorage implements AutoCloseable {
     private final RocksDB database;
     private final WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
     private final RemovedRanges removed = new RemovedRanges();
-    private final BlobGarbagePolicy blobGarbage = new BlobGarbagePolicy();
+    private final SpaceReclaimer reclaimer = new SpaceReclaimer(removed);
     private final Consumer<UncheckedIOException> alarm;
     private final String remedy;
 
@@ -69,7 +66,6 @@ public final class RocksStorage implements AutoCloseable {
     private final ReentrantReadWriteLock use = new ReentrantReadWriteLock();
 
     private final Object changes = new Object();
-    private volatile long rowsSeen;
     private volatile @Nullable WriteOverlay writeOverlay;
     private volatile InsertBuffer inserts;
     private volatile InsertBuffer frozenInserts;
@@ -396,27 +392,12 @@ public final class RocksStorage implements AutoCloseable {
     }
 
     /**
-     * Flushes deletions that have waited for a while, because disk space is freed only after that, compacts deleted
-     * ranges, and applies the {@link BlobGarbagePolicy}. Called on its own thread.
+     * Frees the disk space of deleted rows. Called on its own thread.
      *
      * @return whether no work on deletions is left
      */
     public boolean tidy() {
-        return using(opened -> {
-            long waiting = opened.getLongProperty("rocksdb.num-deletes-active-mem-table");
-            long rows = opened.getLongProperty("rocksdb.num-entries-active-mem-table");
-            boolean atRest = rows == rowsSeen;
-            rowsSeen = rows;
-            if (waiting >= REMOVALS_WAITING_MAX || (waiting > 0 && atRest)) {
-                try (var flush = new FlushOptions().setWaitForFlush(true)) {
-                    opened.flush(flush);
-                }
-            }
-            removed.compact(opened);
-            blobGarbage.adjust(opened);
-            return opened.getLongProperty("rocksdb.num-running-compactions") == 0
-                    && opened.getLongProperty("rocksdb.compaction-pending") == 0;
-        });
+        return using(reclaimer::reclaim);
     }
 
     /** The directory of the database. */
