@@ -37,6 +37,9 @@ public record StartFailure(String message, int exitCode) {
     /** The exit code if this user may not read or write a file that the node needs. */
     static final int ACCESS_DENIED = 77;
 
+    /** The exit code if a file may only be late, as on a volume that is not mounted yet. A service is then restarted. */
+    static final int FILE_UNUSABLE = 1;
+
     private static final Pattern SSL_BUNDLE_CLASS =
             Pattern.compile("org\\.springframework\\.boot\\.(autoconfigure\\.)?ssl\\.");
     private static final Path SELF = Path.of("/proc/self");
@@ -65,14 +68,14 @@ public record StartFailure(String message, int exitCode) {
                 return new StartFailure(explain(malformed), CONFIGURATION_REFUSED);
             }
             if (cause instanceof ConfigDataException unusable) {
-                return new StartFailure(String.valueOf(unusable.getMessage()), CONFIGURATION_REFUSED);
+                return new StartFailure(String.valueOf(unusable.getMessage()), FILE_UNUSABLE);
             }
             if (isThrownBySslBundle(cause)) {
                 return new StartFailure(
                         "a certificate or key cannot be loaded (%s); check the files named under spring.ssl.bundle"
                                 .formatted(NestedExceptionUtils.getMostSpecificCause(cause)
                                         .getMessage()),
-                        CONFIGURATION_REFUSED);
+                        FILE_UNUSABLE);
             }
         }
         return null;

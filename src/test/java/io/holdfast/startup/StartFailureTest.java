@@ -67,7 +67,7 @@ class StartFailureTest {
     void aMissingConfigurationFileIsReported() {
         var failure = StartFailure.of(new ConfigDataLocationNotFoundException(ConfigDataLocation.of("file:/a.yaml")));
 
-        assertThat(failure.exitCode()).isEqualTo(78);
+        assertThat(failure.exitCode()).isEqualTo(1);
         assertThat(failure.message()).contains("file:/a.yaml");
     }
 
@@ -78,7 +78,7 @@ class StartFailureTest {
 
         var failure = StartFailure.of(catchThrowable(() -> new PemSslStoreBundle(details, null).getKeyStore()));
 
-        assertThat(failure.exitCode()).isEqualTo(78);
+        assertThat(failure.exitCode()).isEqualTo(1);
         assertThat(failure.message()).contains(file.toString(), "spring.ssl.bundle");
     }
 
