@@ -42,6 +42,7 @@ export interface Source {
 
 /**
  * Holds up to `concurrency + prefetch` messages. A receive carries the acknowledgements that made room for it.
+ * While the queue has a backlog, a prefetching worker also receives without waiting for its other requests.
  *
  * It holds at most one message of an ordered group, so neither a failure nor a release can reorder the group.
  */
@@ -55,6 +56,7 @@ export class Worker extends Activity {
   #refillSize = 0;
   #requests = 0;
   #plainReceiveDue = 0;
+  #backlog = false;
   #linger: NodeJS.Timeout | undefined;
   #progressAt = now();
   #progressCheck: NodeJS.Timeout | undefined;
@@ -89,7 +91,7 @@ export class Worker extends Activity {
     worker.#idleHandlers = concurrency;
     worker.#free = concurrency + prefetch;
     worker.#refillSize = Math.min(worker.#free / 2, BATCH_MAX);
-    await worker.#exchange(true);
+    await worker.#exchange([], true);
     return worker;
   }
 
@@ -98,26 +100,40 @@ export class Worker extends Activity {
     return this.stopping.aborted ? 0 : Math.max(0, this.#free - (this.#stalled ? this.prefetch : 0));
   }
 
+  /** Returns whether a receive may start without acknowledgements, for which one request remains available. */
+  #mayOverlap(): boolean {
+    return this.#backlog && this.prefetch > 0 && this.#requests < REQUESTS_MAX - 1;
+  }
+
   #dispatch(): void {
     clearTimeout(this.#linger);
     this.#linger = undefined;
     // A pending poll would receive the messages again.
     if ((this.#stalled || this.stopping.aborted) && !this.#requests) void this.#releasePrefetched();
-    while (this.#done.length >= (this.#requests < REQUESTS_MAX ? 1 : BATCH_MAX) || (this.#room() && !this.#requests))
-      void (this.#done.length && this.#prefetched.size ? renewal(this.#exchange()) : this.#exchange());
+    if (this.#done.length && this.#room() && this.#mayOverlap() && now() >= this.#plainReceiveDue)
+      void this.#exchange([]);
+    while (
+      this.#done.length >= (this.#requests < REQUESTS_MAX ? 1 : BATCH_MAX) ||
+      (this.#room() && !this.#requests) ||
+      (this.#room() >= this.#refillSize && this.#mayOverlap())
+    ) {
+      const done = this.#done.splice(0, BATCH_MAX);
+      void (done.length && this.#prefetched.size ? renewal(this.#exchange(done)) : this.#exchange(done));
+    }
   }
 
   /** Only the first exchange throws, so that the caller learns of a wrong address, key or queue. */
-  async #exchange(first = false): Promise<void> {
-    const done = this.#done.splice(0, BATCH_MAX);
+  async #exchange(done: Delivery[], first = false): Promise<void> {
     // Only one request waits for messages, so that the others remain available for acknowledgements.
     const wait = first || this.#requests || (done.length && this.#prefetched.size) ? 0 : POLL_MILLIS;
     let count = Math.min(this.#room(), BATCH_MAX);
     this.#free -= count;
     this.#requests++;
+    // A receive within a settlement prefers one shard, and could starve the others.
+    const combined = done.length && count && now() < this.#plainReceiveDue;
+    if (count && !combined) this.#plainReceiveDue = now() + 1000;
     try {
-      // A receive within a settlement prefers one shard, and could starve the others.
-      if (done.length && (!count || now() >= this.#plainReceiveDue)) await this.#send(done, 0, 0, false);
+      if (done.length && !combined) await this.#send(done, 0, 0, false);
       if (!count) return;
       await this.source.prepare?.(this.callbacks);
       const requested = now();
@@ -127,8 +143,10 @@ export class Worker extends Activity {
         else this.#prefetched.add(delivery);
         count--;
       }
+      this.#backlog = !count;
       this.#watchProgress();
     } catch (error) {
+      this.#backlog = false;
       if (first && !hasCode(error, "queue-paused", "too-many-in-flight")) {
         void this.close();
         throw error;
@@ -149,7 +167,6 @@ export class Worker extends Activity {
       ? { max, wait: `${wait}ms`, onePerGroup: true, consumer: this.context.consumerName }
       : undefined;
     const acks = done.map((delivery) => delivery.row.receipt);
-    if (!acks.length) this.#plainReceiveDue = now() + 1000;
     const prefer = this.prefetch && max ? "base64, requeue, prefetch" : "base64, requeue";
     const request: Request = {
       method: "POST",

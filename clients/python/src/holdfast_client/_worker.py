@@ -47,6 +47,8 @@ class Source:
 class AsyncWorker(Activity):
     """Holds up to `concurrency + prefetch` messages. A receive carries the acknowledgements that made room for it.
 
+    While the queue has a backlog, a prefetching worker also receives without waiting for its other requests.
+
     It holds at most one message of an ordered group, so neither a failure nor a release can reorder the group.
     """
 
@@ -77,6 +79,7 @@ class AsyncWorker(Activity):
         self._done: list[Delivery] = []
         self._route = Route()
         self._plain_receive_due = 0.0
+        self._backlog = False
         self._linger: asyncio.TimerHandle | None = None
         self._progress_at = monotonic()
         self._progress_check: asyncio.TimerHandle | None = None
@@ -91,32 +94,43 @@ class AsyncWorker(Activity):
         """How many messages the worker may receive now."""
         return max(0, self._free - (self._prefetch if self._stalled else 0)) if self._receiving else 0
 
+    @property
+    def _may_overlap(self) -> bool:
+        """Whether a receive may start without acknowledgements, for which one request remains available."""
+        return self._backlog and self._prefetch > 0 and self._requests < _REQUESTS_MAX - 1
+
     def _dispatch(self) -> None:
         if self._linger:
             self._linger.cancel()
             self._linger = None
         if (self._stalled or not self._receiving) and not self._requests:  # a pending poll would receive them again
             self._release_prefetched()
+        if self._done and self._room and self._may_overlap and monotonic() >= self._plain_receive_due:
+            self._begin_exchange([])
         while (
             len(self._done) >= BATCH_MAX
             or (self._done and self._requests < _REQUESTS_MAX)
             or (self._room and not self._requests)
+            or (self._room >= self._refill_size and self._may_overlap)
         ):
-            self._begin_exchange(first=False)
+            done, self._done = self._done[:BATCH_MAX], self._done[BATCH_MAX:]
+            self._begin_exchange(done)
 
-    def _begin_exchange(self, first: bool) -> asyncio.Task[None]:
-        done, self._done = self._done[:BATCH_MAX], self._done[BATCH_MAX:]
+    def _begin_exchange(self, done: list[Delivery], first: bool = False) -> asyncio.Task[None]:
         count = min(self._room, BATCH_MAX)
+        # A receive within a settlement prefers one shard, and could starve the others.
+        combined = bool(done and count) and monotonic() < self._plain_receive_due
+        if count and not combined:
+            self._plain_receive_due = monotonic() + 1
         # Only one request waits for messages, so that the others remain available for acknowledgements.
         wait = 0 if first or self._requests or (done and self._prefetched) else _POLL_SECONDS
         self._free -= count
         self._requests += 1
-        return spawn(self._exchange(done, count, wait, first))
+        return spawn(self._exchange(done, count, wait, combined, first))
 
-    async def _exchange(self, done: list[Delivery], count: int, wait: float, first: bool) -> None:
+    async def _exchange(self, done: list[Delivery], count: int, wait: float, combined: bool, first: bool) -> None:
         try:
-            # A receive within a settlement prefers one shard, and could starve the others.
-            if done and (not count or monotonic() >= self._plain_receive_due):
+            if done and not combined:
                 await self._send(done, None, 0, persistent=False)
             if count:
                 await self._source.prepare()
@@ -129,8 +143,10 @@ class AsyncWorker(Activity):
                     self._extender.add(delivery)
                     self._prefetched.append(delivery)
                     self._start_handler()
+                self._backlog = not count
                 self._watch_progress()
         except Exception as error:
+            self._backlog = False
             code = error.code if isinstance(error, HoldfastError) else ""
             if first and code not in ("queue-paused", "too-many-in-flight"):
                 self._begin_stop()
@@ -152,7 +168,6 @@ class AsyncWorker(Activity):
             body |= {"receive": receive} if receive else {}
         else:
             action, body = "receive", receive or {}
-            self._plain_receive_due = monotonic() + 1
         request = Request("POST", f"{self._source.path}/{action}", body, wait=wait, route=self._route, lane=Lane.POLL)
         prefer = "base64, requeue, prefetch" if self._prefetch and receive else "base64, requeue"
         request.headers, request.retry_headers = {"Prefer": prefer}, {"Prefer": f"{prefer}, retry"}
@@ -286,7 +301,7 @@ async def start_worker(
     """Returns after the first receive, so that the caller learns of a wrong address, key or queue."""
     worker = AsyncWorker(context, source, handler, concurrency, prefetch, timeout)
     try:
-        await asyncio.shield(worker._begin_exchange(first=True))
+        await asyncio.shield(worker._begin_exchange([], first=True))
     except asyncio.CancelledError:
         worker._begin_stop()
         raise
