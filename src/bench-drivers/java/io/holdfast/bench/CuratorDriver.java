@@ -22,9 +22,8 @@ final class CuratorDriver implements Driver {
     private final CuratorFramework session;
 
     CuratorDriver(Settings settings) throws IOException {
-        var servers = Endpoint.withLast(ZooKeeper.leader(settings.nodes()), settings.nodes());
         var builder = CuratorFrameworkFactory.builder()
-                .connectString(servers.get(settings.instance() % servers.size()).authority())
+                .connectString(settings.node(ZooKeeper.leader(settings.nodes())).authority())
                 .ensembleTracker(false)
                 .retryPolicy(new ExponentialBackoffRetry(100, 3));
         settings.sessionTtl().ifPresent(ttl -> builder.sessionTimeoutMs(Math.toIntExact(ttl.toMillis())));

@@ -31,14 +31,23 @@ final class HoldfastDriver implements Driver {
     private static final Duration WAIT = Duration.ofMillis(QueueClient.WAIT_MILLIS);
 
     private final Holdfast client;
+
+    /** Knows one node. A client with several chooses the node of its caches at random, which spreads a fleet unevenly. */
+    private final Holdfast cacheClient;
+
     private final Map<String, Prefetcher> prefetchers = new HashMap<>();
 
     HoldfastDriver(Settings settings) throws IOException {
-        var nodes = Endpoint.withLast(HoldfastRequests.leader(settings.nodes()), settings.nodes());
+        var leader = HoldfastRequests.leader(settings.nodes());
+        client = connect(Endpoint.withLast(leader, settings.nodes()), settings);
+        cacheClient = connect(List.of(settings.node(leader)), settings);
+    }
+
+    private static Holdfast connect(List<Endpoint> nodes, Settings settings) {
         var builder = Holdfast.builder()
                 .nodes(nodes.stream().map(node -> "http://" + node.authority()).toArray(String[]::new));
         settings.sessionTtl().ifPresent(builder::sessionTtl);
-        client = builder.build();
+        return builder.build();
     }
 
     @Override
@@ -50,9 +59,9 @@ final class HoldfastDriver implements Driver {
     public Cache cache(boolean copies, int thread) {
         return copies
                 ? new Entries(
-                        client.cache("bench-copies").withLocalCopies(),
+                        cacheClient.cache("bench-copies").withLocalCopies(),
                         CacheSettings.defaults().clientCopies(true))
-                : new Entries(client.cache("bench-plain"), CacheSettings.defaults());
+                : new Entries(cacheClient.cache("bench-plain"), CacheSettings.defaults());
     }
 
     @Override
@@ -70,6 +79,7 @@ final class HoldfastDriver implements Driver {
     @Override
     public void close() {
         client.close();
+        cacheClient.close();
     }
 
     private record Lock(HoldfastLock lock) implements Mutex {

@@ -2,8 +2,8 @@ package io.holdfast.bench;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,12 +18,18 @@ final class Bench {
     private static final int USAGE_ERROR = 2;
     private static final int INTERRUPTED = 130;
 
+    private static final Duration PAUSE_AFTER_DISCARD = Duration.ofSeconds(5);
+
     private final BenchOptions options;
     private final PrintStream out;
+    private final BackgroundLimit backgroundLimit;
+    private final Results results = new Results();
+    private Optional<Overhead> overhead = Optional.empty();
 
     private Bench(BenchOptions options, PrintStream out) {
         this.options = options;
         this.out = out;
+        backgroundLimit = new BackgroundLimit(options.backgroundMaxPercent(), PAUSE_AFTER_DISCARD, this::remark);
     }
 
     static void main(String[] arguments) throws IOException {
@@ -35,7 +41,6 @@ final class Bench {
         try {
             var options = BenchOptions.parse(arguments);
             status = switch (options.workload()) {
-                case "workers" -> verdict(new WorkerBench(options, System.out).run());
                 case "backlog" -> verdict(new BacklogBench(options, System.out).run());
                 case "growth", "waiters" -> verdict(new GrowthBench(options, System.out).run());
                 case "search" -> verdict(new SearchBench(options, System.out).run());
@@ -67,16 +72,19 @@ final class Bench {
     private int run() throws IOException, InterruptedException {
         var skipped = new LinkedHashMap<String, String>();
         var wanted = Comparison.of(options);
-        wanted.stream()
-                .flatMap(it -> it.sides().stream())
-                .map(Comparison.Side::contender)
+        var sides = wanted.stream().flatMap(it -> it.sides().stream());
+        Stream.concat(sides.map(Comparison.Side::contender), IdleCost.systems(options).stream())
                 .forEach(system -> system.missing().ifPresent(why -> skipped.put(system.name(), why)));
+        if (options.writesReport() && !skipped.isEmpty()) {
+            throw new IllegalArgumentException("the report needs every system that --peers does not exclude: "
+                    + String.join("; ", skipped.values()));
+        }
         skipped.forEach((name, why) -> out.println("skipped " + name + ": " + why));
         var comparisons = wanted.stream()
                 .map(it -> it.without(skipped.keySet()))
                 .filter(it -> !it.sides().isEmpty())
                 .toList();
-        if (comparisons.isEmpty()) {
+        if (comparisons.isEmpty() && !options.writesReport()) {
             throw new IllegalArgumentException("nothing left to measure");
         }
         if (skipped.containsKey("holdfast")) {
@@ -84,57 +92,83 @@ final class Bench {
         }
         var file = new ResultFile(Instant.now(), options, MachineDescription.look(options.directory()), skipped);
         introduce(file.machine());
+        boolean isComplete = false;
         try (var campaign = new Campaign(
-                options, run -> out.println(ResultTable.row(run)), remark -> out.println("  ... " + remark))) {
+                options, backgroundLimit, results, run -> out.println(ResultTable.row(run)), this::remark)) {
             closeAtExit(campaign);
-            return measure(campaign, comparisons, file);
+            measure(campaign, comparisons);
+            isComplete = true;
+        } catch (IOException e) { // the comparisons that have ended may have taken hours, so they are still written
+            System.err.println("bench: " + e.getMessage());
+            results.warnings.add("The run is incomplete: " + e.getMessage());
+        }
+        return verdict(publish(file) && isComplete);
+    }
+
+    private void measure(Campaign campaign, List<Comparison> comparisons) throws IOException, InterruptedException {
+        if (options.includes(ReportPart.WORKERS)) {
+            WorkerLoad.installTools();
+        }
+        backgroundLimit.awaitQuietMachine();
+        for (int cluster = 1; cluster <= options.clusters(); cluster++) {
+            for (var comparison : comparisons) {
+                compare(campaign, comparison, cluster);
+                // after the lock workload the JIT is warm, and the cluster has no queues or caches yet
+                var holdfast = campaign.running("holdfast");
+                if (options.measuresAll() && results.runs.size() == 1 && holdfast.isPresent()) {
+                    remark("measuring context switches and the idle cluster");
+                    overhead = Optional.of(Overhead.of(holdfast.get(), options));
+                }
+            }
+            campaign.stopAll();
+            for (var system : IdleCost.systems(options)) {
+                campaign.measureIdle(system);
+            }
+            if (options.includes(ReportPart.FAILOVER)) {
+                results.outages.addAll(new FailoverBench(options.forFailover(), out).run());
+            }
         }
     }
 
-    private int measure(Campaign campaign, List<Comparison> comparisons, ResultFile file)
+    /** Prints the summary of this cluster and the earlier ones. */
+    private void compare(Campaign campaign, Comparison comparison, int cluster)
             throws IOException, InterruptedException {
-        var results = new LinkedHashMap<Comparison, List<Run>>();
-        Optional<Overhead> overhead = Optional.empty();
-        var coldStarts = new ArrayList<ColdStart>();
-        for (var comparison : comparisons) {
-            results.put(comparison, compare(campaign, comparison));
-            if (comparison.coldStart()) {
-                campaign.coldStarts()
-                        .forEach((cause, run) -> coldStarts.add(ColdStart.of(cause, run, results.get(comparison))));
-                coldStarts.forEach(it -> out.println(it.text()));
-            }
-            // after the lock workload the JIT is warm, and the cluster has no queues or caches yet
-            var holdfast = campaign.running("holdfast");
-            if (options.measuresAll() && results.size() == 1 && holdfast.isPresent()) {
-                out.println("  ... measuring context switches and the idle cluster");
-                overhead = Optional.of(Overhead.of(holdfast.get(), options));
-            }
-        }
-        out.println("Versions: " + campaign.versions());
-        out.println("Results: " + file.write(results, campaign.versions(), overhead, coldStarts));
-        overhead.ifPresent(it -> out.print("\n" + it.text()));
-        if (options.hasParts() && options.measuresHoldfast()) {
-            out.print("\n" + ResultTable.overview(results));
-        }
-        var runs = Stream.concat(
-                        results.values().stream().flatMap(List::stream),
-                        coldStarts.stream().map(ColdStart::run))
-                .toList();
-        long invalid = runs.stream().filter(run -> !run.isValid()).count();
-        if (invalid > 0) {
-            out.println(invalid + " of " + runs.size() + " runs are INVALID: do not use their results.");
-        }
-        return verdict(invalid == 0 && overhead.map(Overhead::isValid).orElse(true));
-    }
-
-    private List<Run> compare(Campaign campaign, Comparison comparison) throws InterruptedException {
-        out.println("\n== " + comparison.name());
+        out.println("\n== " + comparison.name()
+                + (options.clusters() == 1 ? "" : " (cluster " + cluster + " of " + options.clusters() + ")"));
         comparison.sides().forEach(side -> out.println(side.name() + ": " + side.method()));
         out.println("\n" + ResultTable.head(comparison.unit()));
-        var runs = campaign.run(comparison);
+        campaign.run(comparison);
+        var runs = results.runs.get(comparison);
         out.println("\n" + ResultTable.summary(comparison.unit(), runs));
         out.println(ResultTable.ratios(runs));
-        return runs;
+        if (comparison.coldStart() && cluster == 1) {
+            results.coldStarts.forEach(it -> out.println(it.text()));
+        }
+    }
+
+    /** Prints and writes the results, and returns whether all are valid. */
+    private boolean publish(ResultFile file) throws IOException {
+        out.println("Versions: " + results.versions);
+        out.println("Results: " + file.write(results.runs, results.versions, overhead, results.coldStarts));
+        overhead.ifPresent(it -> out.print("\n" + it.text()));
+        if (options.hasParts() && options.measuresHoldfast()) {
+            out.print("\n" + ResultTable.overview(results.runs));
+        }
+        long invalid = results.allRuns().filter(run -> !run.isValid()).count();
+        if (invalid > 0) {
+            var warning = invalid + " of " + results.allRuns().count() + " runs are INVALID: do not use their results.";
+            out.println(warning);
+            results.warnings.add(warning);
+        }
+        if (options.writesReport()) {
+            var report = new Report(options, file.machine(), results, backgroundLimit.discardedRounds());
+            report.write().forEach(path -> out.println("Report: " + path));
+        }
+        return invalid == 0 && overhead.map(Overhead::isValid).orElse(true);
+    }
+
+    private void remark(String text) {
+        out.println("  ... " + text);
     }
 
     /** Stops all servers at exit, including after Ctrl-C. */

@@ -8,82 +8,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The command-line options of the benchmark. */
 final class BenchOptions {
-
-    /** The peer systems that a workload measures by default. */
-    private static final Map<String, List<String>> PEERS = Map.of(
-            "locks",
-            List.of("etcd", "zookeeper", "redis"),
-            "workers",
-            List.of("rabbitmq"),
-            "queue",
-            List.of("rabbitmq", "nats"),
-            "all",
-            List.of("etcd", "zookeeper", "rabbitmq", "nats"),
-            "client",
-            List.of("zookeeper", "redis", "hazelcast", "rabbitmq"),
-            "failover",
-            List.of());
-
-    private static final Map<String, String> SHORT_ROUNDS =
-            Map.of("--warmup", "1s", "--measure", "4s", "--rounds", "5", "--burn-in", "2m");
-
-    /** Workloads with many measurements default to shorter runs. */
-    private static final Map<String, Map<String, String>> WORKLOAD_DEFAULTS = Map.of(
-            "workers",
-            Map.of("--clients", "16", "--messages", "5000", "--rounds", "3", "--burn-in", "2m"),
-            "all",
-            Map.of("--warmup", "2s", "--measure", "4s", "--rounds", "3"),
-            "client",
-            Map.of("--warmup", "1s", "--measure", "4s", "--rounds", "3", "--burn-in", "2m"),
-            "growth",
-            Map.of("--warmup", "1s", "--measure", "3s", "--burn-in", "3m"),
-            "waiters",
-            Map.of("--burn-in", "60s"),
-            "failover",
-            Map.of("--clients", "16", "--measure", "3s", "--rounds", "5"),
-            "limits",
-            SHORT_ROUNDS,
-            "tenants",
-            SHORT_ROUNDS,
-            "regression",
-            SHORT_ROUNDS,
-            "watchers",
-            Map.of("--warmup", "2s", "--measure", "40s", "--burn-in", "2m"));
-
-    private static final List<String> WORKLOADS = List.of(
-            "locks",
-            "queue",
-            "all",
-            "client",
-            "workers",
-            "growth",
-            "backlog",
-            "waiters",
-            "search",
-            "diagnosis",
-            "holds",
-            "cache",
-            "backup",
-            "schedules",
-            "failover",
-            "limits",
-            "tenants",
-            "watchers",
-            "regression");
-
-    /** The options that have no meaning for the workload "client". */
-    private static final List<String> NOT_FOR_CLIENT =
-            List.of("--floor", "--secured", "--implicit", "--separately", "--batch", "--messages", "--ttl");
-
-    private static final List<String> NOT_FOR_WORKERS = List.of(
-            "--floor --secured --implicit --separately --batch --ttl --warmup --measure --pids --out".split(" "));
-
-    private static final List<String> FOR_FAILOVER = List.of(
-            "--workload --clients --warmup --measure --rounds --peers --jar --java-options --dir --keep".split(" "));
 
     /** The same collector and compiler options as the image, and the same heap size as ZooKeeper. */
     private static final String NODE_JAVA_OPTIONS =
@@ -101,6 +31,8 @@ final class BenchOptions {
             Map.entry("--measure", "10s"),
             Map.entry("--burn-in", "5m"),
             Map.entry("--rounds", "1"),
+            Map.entry("--clusters", "1"),
+            Map.entry("--background-max", Integer.toString(BackgroundLimit.NO_LIMIT)),
             Map.entry("--peers", ""),
             Map.entry("--workload", "locks"),
             Map.entry("--parts", ""),
@@ -117,9 +49,11 @@ final class BenchOptions {
             Map.entry("--out", ""));
 
     private final Map<String, String> given;
+    private final List<String> arguments;
 
-    private BenchOptions(Map<String, String> given) {
+    private BenchOptions(Map<String, String> given, List<String> arguments) {
         this.given = given;
+        this.arguments = arguments;
     }
 
     /**
@@ -146,8 +80,8 @@ final class BenchOptions {
                 throw new IllegalArgumentException(name + " needs a value");
             }
         }
-        var options = new BenchOptions(given);
-        WORKLOAD_DEFAULTS.getOrDefault(options.workload(), Map.of()).forEach(given::putIfAbsent);
+        var options = new BenchOptions(given, List.of(arguments));
+        Workloads.DEFAULTS.getOrDefault(options.workload(), Map.of()).forEach(given::putIfAbsent);
         options.check();
         return options;
     }
@@ -157,6 +91,9 @@ final class BenchOptions {
             require(clients > 0 && clients <= 10_000, "--clients are 1 to 10000");
         }
         require(rounds() > 0 && rounds() <= 100, "--rounds is 1 to 100");
+        require(clusters() > 0 && clusters() <= 10, "--clusters must be from 1 to 10");
+        require(clusters() == 1 || urls().isEmpty(), "--clusters starts fresh clusters: omit --url");
+        require(backgroundMaxPercent() > 0 && backgroundMaxPercent() <= 100, "--background-max must be from 1 to 100");
         require(measure().toSeconds() >= 1, "--measure must be at least 1s");
         require(!warmup().isNegative() && !burnIn().isNegative(), "--warmup and --burn-in must not be negative");
         require(ttlSeconds() >= 3, "--ttl must be at least 3s");
@@ -165,35 +102,58 @@ final class BenchOptions {
                     knownPeers().contains(peer),
                     "this workload has no peer " + peer + ", only " + String.join(", ", knownPeers()));
         }
-        require(WORKLOADS.contains(workload()), "--workload must be one of " + String.join(", ", WORKLOADS));
+        require(
+                Workloads.NAMES.contains(workload()),
+                "--workload must be one of " + String.join(", ", Workloads.NAMES));
         require(batch() >= 1 && batch() <= 100, "--batch is 1 to 100");
         require(messages() >= 1_000 && messages() <= 10_000_000, "--messages is 1000 to 10000000");
         require(!measuresAll() || !separately(), "--workload all keeps one cluster running: omit --separately");
-        require(usesClientLibraries() || !has("--parts"), "--parts requires --workload client");
+        require(usesClientLibraries() || !has("--parts"), "--parts requires --workload client or report");
         require(
                 workload().equals("regression") == has("--baseline"),
                 "--workload regression and --baseline require each other");
-        require(!parts().isEmpty(), "--parts must name at least one part");
-        require(usesClientLibraries() || !has("--instances"), "--instances requires --workload client");
+        require(!has("--parts") || !list("--parts").isEmpty(), "--parts must name at least one part");
+        require(usesClientLibraries() || !has("--instances"), "--instances requires --workload client or report");
         require(!instances().isEmpty(), "--instances must name at least one number");
         for (int instances : instances()) {
             require(
                     instances > 0 && clients().stream().anyMatch(clients -> clients >= instances),
                     "--instances must be from 1 to the largest of --clients");
         }
-        for (String option : NOT_FOR_CLIENT) {
-            require(!usesClientLibraries() || !has(option), "--workload client does not support " + option);
-        }
-        for (String option : NOT_FOR_WORKERS) {
-            require(!workload().equals("workers") || !has(option), "--workload workers does not support " + option);
-        }
+        refuse(usesClientLibraries(), Workloads.NOT_FOR_CLIENT);
+        refuse(workload().equals("workers"), Workloads.NOT_FOR_WORKERS);
+        refuse(writesReport(), Workloads.NOT_FOR_REPORT);
+        refuse(!Workloads.REPEATABLE.contains(workload()), List.of("--clusters", "--background-max"));
         for (String option : given.keySet()) {
             require(
-                    !measuresFailover() || FOR_FAILOVER.contains(option),
+                    !measuresFailover() || Workloads.FOR_FAILOVER.contains(option),
                     "--workload failover does not support " + option);
         }
+        parts();
         pids();
         urls().forEach(Endpoint::of);
+    }
+
+    private void refuse(boolean applies, List<String> options) {
+        for (String option : options) {
+            require(!applies || !has(option), "--workload " + workload() + " does not support " + option);
+        }
+    }
+
+    /** The options with which a report measures failover. */
+    BenchOptions forFailover() {
+        var failover = new LinkedHashMap<>(given);
+        failover.keySet().retainAll(Workloads.FOR_FAILOVER);
+        failover.putAll(Map.of("--workload", "failover", "--warmup", text("--measure")));
+        Workloads.DEFAULTS.get("failover").forEach(failover::putIfAbsent);
+        return new BenchOptions(failover, arguments);
+    }
+
+    /** The arguments as they were given, for a shell. */
+    String commandLine() {
+        return arguments.stream()
+                .map(word -> word.contains(" ") ? "'" + word + "'" : word)
+                .collect(Collectors.joining(" "));
     }
 
     List<Integer> clients() {
@@ -225,6 +185,15 @@ final class BenchOptions {
         return number(text("--rounds"));
     }
 
+    /** How many fresh clusters of each system are measured, one after the other. */
+    int clusters() {
+        return number(text("--clusters"));
+    }
+
+    int backgroundMaxPercent() {
+        return number(text("--background-max"));
+    }
+
     int ttlSeconds() {
         return Math.toIntExact(duration(text("--ttl")).toSeconds());
     }
@@ -242,7 +211,7 @@ final class BenchOptions {
     }
 
     private List<String> knownPeers() {
-        return PEERS.getOrDefault(workload(), PEERS.get("locks"));
+        return Workloads.PEERS.getOrDefault(workload(), Workloads.PEERS.get("locks"));
     }
 
     /** Whether Holdfast or a peer of this name is to be measured. */
@@ -255,7 +224,18 @@ final class BenchOptions {
     }
 
     boolean usesClientLibraries() {
-        return workload().equals("client");
+        return workload().equals("client") || writesReport();
+    }
+
+    boolean writesReport() {
+        return workload().equals("report");
+    }
+
+    /** Whether this part is measured, in a report or as a workload of its own. */
+    boolean includes(ReportPart part) {
+        return writesReport()
+                ? !has("--parts") || list("--parts").contains(part.optionName())
+                : workload().equals(part.optionName());
     }
 
     boolean measuresFailover() {
@@ -264,12 +244,18 @@ final class BenchOptions {
 
     /** Whether the workload consists of several comparisons. */
     boolean hasParts() {
-        return measuresAll() || usesClientLibraries();
+        return measuresAll() || usesClientLibraries() || includes(ReportPart.WORKERS);
     }
 
     /** The selected parts of the workload "client", in the order in which they run. */
     List<ClientPart> parts() {
-        var named = list("--parts").stream().map(ClientPart::named).distinct().sorted();
+        var others =
+                Arrays.stream(ReportPart.values()).map(ReportPart::optionName).toList();
+        var named = list("--parts").stream()
+                .filter(name -> !writesReport() || !others.contains(name))
+                .map(ClientPart::named)
+                .distinct()
+                .sorted();
         return has("--parts") ? named.toList() : List.of(ClientPart.values());
     }
 
@@ -317,6 +303,10 @@ final class BenchOptions {
 
     int messages() {
         return number(text("--messages"));
+    }
+
+    OptionalInt givenMessages() {
+        return has("--messages") ? OptionalInt.of(messages()) : OptionalInt.empty();
     }
 
     int batch() {

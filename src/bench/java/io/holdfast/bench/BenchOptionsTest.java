@@ -141,6 +141,52 @@ class BenchOptionsTest {
     }
 
     @Test
+    void reportMeasuresEverythingInRepeatedQuietRounds() {
+        var options = BenchOptions.parse("report");
+
+        assertThat(List.of(options.rounds(), options.clusters(), options.backgroundMaxPercent()))
+                .containsExactly(5, 2, 5);
+        assertThat(options.measure()).isEqualTo(Duration.ofSeconds(5));
+        assertThat(ReportPart.values()).allMatch(options::includes);
+        assertThat(IdleCost.systems(options))
+                .extracting(Contender::name)
+                .containsExactly("holdfast", "zookeeper", "etcd");
+        assertThat(options.forFailover().clients()).containsExactly(16);
+        assertThat(Headline.ALL)
+                .allSatisfy(headline -> assertThat(Comparison.of(options))
+                        .filteredOn(it -> it.name().equals(headline.part().comparisonName(1)))
+                        .singleElement()
+                        .matches(it -> it.clients().contains(headline.threads()))
+                        .matches(it ->
+                                it.sides().stream().anyMatch(side -> side.name().equals(headline.peer()))));
+    }
+
+    @Test
+    void reportIsLimitedToItsParts() {
+        var options = BenchOptions.parse("report", "--parts", "idle,contended");
+
+        assertThat(options.parts()).containsExactly(ClientPart.CONTENDED);
+        assertThat(ReportPart.values()).filteredOn(options::includes).containsExactly(ReportPart.IDLE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "report --no-holdfast",
+                "report --parts=",
+                "report --parts=sleep",
+                "report --clusters=0",
+                "report --background-max=0",
+                "client --parts=idle",
+                "client --clusters=2 --url=http://127.0.0.1:8081",
+                "cache --clusters=2",
+                "locks --background-max=5"
+            })
+    void repetitionsThatCannotBeObeyedAreRefused(String arguments) {
+        assertThatIllegalArgumentException().isThrownBy(() -> BenchOptions.parse(arguments.split(" ")));
+    }
+
+    @Test
     void thePeerSetsTheRateOfPacedMessages() {
         var delivery =
                 Comparison.of(BenchOptions.parse("client", "--parts=delivery")).getFirst();

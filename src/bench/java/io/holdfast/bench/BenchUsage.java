@@ -14,9 +14,12 @@ final class BenchUsage {
               --clients 1,16,64,256   numbers of concurrent clients
               --warmup 8s             unmeasured time before each measurement
               --measure 10s           duration of each measurement
-              --burn-in 5m            maximum JIT warm-up before each kind of load; ends early when the cost
-                                      of a cycle stops falling
+              --burn-in 5m            maximum warm-up before each kind of load; ends when the rate is level
               --rounds 1              how often everything is measured, in alternating order
+              --clusters 1            with --workload client, workers or report, on how many fresh clusters of each
+                                      system all rounds run
+              --background-max 100    with the same workloads, the percentage of the machine that other programs may
+                                      use; a round with more is repeated, in up to ten attempts
               --peers LIST            any of etcd, zookeeper, redis (locks), rabbitmq, nats (queue), hazelcast
                                       (client); or all (the default) or none
               --no-holdfast           measure the peers only
@@ -29,7 +32,11 @@ final class BenchUsage {
                                       Java client of each system; by default with --warmup 1s --measure 4s
                                       --rounds 3 --burn-in 2m),
                                       or workers (the Python and TypeScript workers drain a queue; by default
-                                      with --clients 16 --messages 5000 --rounds 3 --burn-in 2m). Or, Holdfast only:
+                                      with --clients 16 --measure 5s --rounds 3 --burn-in 2m),
+                                      or report (client, workers, failover and idle nodes, as the tables of the
+                                      benchmark page and the README; by default with --instances 16,1 --warmup 1s
+                                      --measure 5s --rounds 5 --clusters 2 --background-max 5 --burn-in 10m).
+                                      Or, Holdfast only:
                                       growth (time and heap with 1, 10 and 100 times the baseline item count;
                                       by default with --warmup 1s --measure 3s --burn-in 3m), waiters (growth of
                                       waiters only), backlog (fill a long queue, restart the nodes, and
@@ -44,11 +51,14 @@ final class BenchUsage {
                                       regression (a queue and a cache against --baseline)
               --parts LIST            with --workload client, any of locks, contended, mix, mix-copies,
                                       read-mostly, read-mostly-copies, reads,
-                                      messages, prefetch, delivery, batches, topics; default: all
-              --instances 1           with --workload client, the numbers of client instances that each system's
-                                      threads are spread over, such as 16,1; smaller thread counts are omitted
+                                      messages, prefetch, delivery, batches, topics; with report, also workers,
+                                      failover and idle; default: all
+              --instances 1           with --workload client or report, the numbers of client instances that each
+                                      system's threads are spread over, such as 16,1; smaller thread counts are
+                                      omitted
               --batch 1               messages per request, with --workload queue, backlog, limits or regression
-              --messages 5000000      the queue length, with --workload workers or backlog
+              --messages 5000000      the queue length, with --workload backlog, or with workers instead of a length
+                                      that lasts for --measure
               --implicit              Holdfast over raw sockets: a session per acquire instead of one per client
               --ttl 30s               the TTL of sessions, leases and keys
               --separately            only one cluster runs at a time (default: all run, one is measured)

@@ -2,36 +2,57 @@ package io.holdfast.bench;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * Warms up a server: applies load until JIT compilation no longer reduces the cost per request. With few processors
- * this takes minutes, and the cost falls in steps, so half a minute without improvement may only be a plateau.
+ * Warms up a system: applies load in slices of time until its rate is level. With few processors, JIT compilation takes
+ * minutes and raises the rate in steps, so half a minute without improvement may only be a plateau.
  */
 final class BurnIn {
 
     static final Duration SLICE = Duration.ofSeconds(20);
-    static final int FLAT_SLICES = 3;
-    /** A time slice counts as an improvement only if its cost is below this fraction of the lowest cost so far. */
-    static final double GAIN = 0.95;
+
+    /** For a load whose code has mostly been compiled. */
+    static final Duration SHORT_SLICE = Duration.ofSeconds(5);
+
+    /** The number of slices whose rates are averaged. */
+    private static final int WINDOW = 3;
+
+    private static final double TOLERANCE = 0.05;
 
     /** Applies load for a given time. */
     interface Load {
 
-        /** Returns the cost of one request, in any unit. */
-        double cost(Duration time) throws IOException, InterruptedException;
+        /** Returns the rate, in any unit; NaN if the load failed. */
+        double rate(Duration time) throws IOException, InterruptedException;
     }
 
     private BurnIn() {}
 
-    static void run(Duration atMost, Load load) throws IOException, InterruptedException {
-        double cheapest = Double.POSITIVE_INFINITY;
+    /** Returns whether the rate became level within the time limit. */
+    static boolean run(Duration atMost, Duration slice, Load load) throws IOException, InterruptedException {
+        var rates = new ArrayList<Double>();
         var left = atMost;
-        for (int flat = 0; flat < FLAT_SLICES && left.isPositive(); ) {
-            var slice = left.compareTo(SLICE) < 0 ? left : SLICE;
+        while (left.isPositive() && !isLevel(rates)) {
+            rates.add(load.rate(left.compareTo(slice) < 0 ? left : slice));
             left = left.minus(slice);
-            double cost = load.cost(slice);
-            flat = cost < cheapest * GAIN ? 0 : flat + 1;
-            cheapest = Math.min(cheapest, cost);
         }
+        return isLevel(rates);
+    }
+
+    /** Whether the mean of the last three rates is within 5 % of the mean of the three before them. */
+    static boolean isLevel(List<Double> rates) {
+        int end = rates.size();
+        if (end < 2 * WINDOW) {
+            return false;
+        }
+        double earlier = sum(rates.subList(end - 2 * WINDOW, end - WINDOW));
+        double later = sum(rates.subList(end - WINDOW, end));
+        return Math.abs(later / earlier - 1) <= TOLERANCE;
+    }
+
+    private static double sum(List<Double> rates) {
+        return rates.stream().mapToDouble(Double::doubleValue).sum();
     }
 }

@@ -97,29 +97,30 @@ final class CacheBench {
     }
 
     private void burnInMix(CacheFixture fixture) throws IOException, InterruptedException {
-        BurnIn.run(options.burnIn(), time -> {
+        BurnIn.run(options.burnIn(), BurnIn.SLICE, time -> {
             var load = new CacheClients(fixture, zipf).mixing(BURN_IN_CLIENTS, EntryMix.WRITE_PERCENT);
             var outcome = new ClosedLoop(fixture.cluster().pids(), Duration.ZERO, time).run(load);
             out.printf(
                     "  ... burning in the mix, %.3f CPU s per 1000, %.0f requests/s%n",
                     outcome.cpuSecondsPer1000(), outcome.perSecond());
-            return outcome.cpuSecondsPer1000();
+            return outcome.perSecond();
         });
     }
 
     private void burnInHits(CacheFixture fixture) throws IOException, InterruptedException {
         fixture.warm(List.of(0));
-        BurnIn.run(options.burnIn(), time -> {
-            double cost = 0;
+        BurnIn.run(options.burnIn(), BurnIn.SLICE, time -> {
+            double rate = 0;
             var turns = turns(1);
             for (var ask : turns) {
                 var load = load(fixture, ask, BURN_IN_CLIENTS);
-                cost += new ClosedLoop(fixture.cluster().pids(), Duration.ZERO, time.dividedBy(turns.size()))
-                        .run(load)
-                        .cpuSecondsPer1000();
+                rate += new ClosedLoop(fixture.cluster().pids(), Duration.ZERO, time.dividedBy(turns.size()))
+                                .run(load)
+                                .perSecond()
+                        / turns.size();
             }
-            out.printf("  ... burning in hits and their baselines, %.4f CPU s per 1000 of each%n", cost);
-            return cost;
+            out.printf("  ... burning in hits and their baselines, %.0f requests/s%n", rate);
+            return rate;
         });
     }
 

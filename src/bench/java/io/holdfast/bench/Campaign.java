@@ -3,6 +3,7 @@ package io.holdfast.bench;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,53 +22,113 @@ final class Campaign implements AutoCloseable {
 
     static final Duration COLD_START = Duration.ofMinutes(1);
 
-    /** A single client exercises different code paths, so it gets an extra burn-in, shorter by this factor. */
-    private static final int ONE_CLIENT_DIVISOR = 10;
+    private static final Duration REST_SAMPLE = Duration.ofSeconds(2);
+    private static final int REST_SAMPLES = 3;
 
     private final BenchOptions options;
+    private final BackgroundLimit backgroundLimit;
+    private final Results results;
     private final Consumer<Run> progress;
     private final Consumer<String> remarks;
     private final Map<String, Nodes> nodes = new ConcurrentHashMap<>();
     private final Map<String, Cluster> clusters = new LinkedHashMap<>();
     private final Map<String, Comparison.Load> loads = new LinkedHashMap<>();
     private final Map<String, String> failures = new LinkedHashMap<>();
-    private final Map<String, String> versions = new LinkedHashMap<>();
     private final Map<ColdStart.Cause, Run> coldStarts = new LinkedHashMap<>();
     private volatile boolean closed;
 
-    Campaign(BenchOptions options, Consumer<Run> progress, Consumer<String> remarks) {
+    Campaign(
+            BenchOptions options,
+            BackgroundLimit backgroundLimit,
+            Results results,
+            Consumer<Run> progress,
+            Consumer<String> remarks) {
         this.options = options;
+        this.backgroundLimit = backgroundLimit;
+        this.results = results;
         this.progress = progress;
         this.remarks = remarks;
     }
 
-    /** Reuses the clusters of earlier comparisons, and stops those that this one does not need. */
-    List<Run> run(Comparison comparison) throws InterruptedException {
+    /**
+     * Measures a comparison and adds it to the results. Reuses the clusters of earlier comparisons, and stops those that
+     * this one does not need.
+     *
+     * @throws IOException if the background load stays above its limit
+     */
+    void run(Comparison comparison) throws IOException, InterruptedException {
         var sides = comparison.sides();
         stopAllBut(sides);
         failures.clear();
+        coldStarts.clear();
         if (!options.separately()) {
             for (var side : sides) {
                 prepare(comparison, side);
             }
         }
+        var exempt = backgroundLimit.applies() ? restingLoads() : Map.<String, Double>of();
         var runs = new ArrayList<Run>();
         for (int round = 1; round <= options.rounds(); round++) {
             int turn = round;
             for (int clients : comparison.clients()) {
-                for (var side : turn % 2 == 1 ? sides : sides.reversed()) {
-                    Run run = measure(comparison, side, round, clients);
-                    progress.accept(run);
-                    runs.add(run);
-                }
+                runs.addAll(round(comparison, turn % 2 == 1 ? sides : sides.reversed(), round, clients, exempt));
                 turn++;
             }
         }
-        if (comparison.coldStart() && loads.containsKey("holdfast")) {
+        if (measuresColdStart(comparison) && loads.containsKey("holdfast")) {
             measureLeaderChange(comparison);
         }
         closeLoads();
-        return runs;
+        results.add(comparison, runs);
+        coldStarts.forEach((cause, run) -> results.coldStarts.add(ColdStart.of(cause, run, runs)));
+    }
+
+    private List<Run> round(
+            Comparison comparison, List<Comparison.Side> order, int round, int clients, Map<String, Double> exempt)
+            throws IOException, InterruptedException {
+        var name = "round " + round + " of \"" + comparison.name() + "\" with " + ReportText.count(clients, "client");
+        return backgroundLimit.round(name, exempt, () -> {
+            var runs = new ArrayList<Run>();
+            for (var side : order) {
+                runs.add(measure(comparison, side, round, clients));
+                progress.accept(runs.getLast());
+            }
+            return runs;
+        });
+    }
+
+    /** For each running system, the share of the machine that the others use without load. No repetition avoids that. */
+    private Map<String, Double> restingLoads() throws InterruptedException {
+        var shares = new LinkedHashMap<String, Double>();
+        for (String system : clusters.keySet()) {
+            var others = clusters.entrySet().stream()
+                    .filter(entry -> !entry.getKey().equals(system))
+                    .flatMap(entry -> entry.getValue().pids().stream())
+                    .toList();
+            if (!others.isEmpty()) {
+                double[] samples = new double[REST_SAMPLES];
+                for (int i = 0; i < samples.length; i++) {
+                    samples[i] = CpuClock.sample(others, REST_SAMPLE).servers();
+                }
+                Arrays.sort(samples);
+                shares.put(system, Ratios.median(samples));
+            }
+        }
+        return shares;
+    }
+
+    /** Measures a fresh cluster while no other runs, and adds it to the results. */
+    void measureIdle(Contender system) throws IOException, InterruptedException {
+        stopAll();
+        var cluster = start(system);
+        remarks.accept("measuring the idle nodes of " + system.name());
+        results.idleCosts.add(IdleCost.of(system.name(), cluster, IdleCost.time(options)));
+        stopAll();
+    }
+
+    /** The first minutes are measured only on the first cluster. */
+    private boolean measuresColdStart(Comparison comparison) {
+        return comparison.coldStart() && results.coldStarts.isEmpty();
     }
 
     private void measureLeaderChange(Comparison comparison) throws InterruptedException {
@@ -87,18 +148,13 @@ final class Campaign implements AutoCloseable {
         coldStarts.put(cause, measure("holdfast", load, 0, comparison.burnInClients(), Duration.ZERO, COLD_START));
     }
 
-    /** Holdfast's first minutes, if a comparison has measured them. */
-    Map<ColdStart.Cause, Run> coldStarts() {
-        return coldStarts;
-    }
-
     Optional<Cluster> running(String name) {
         return Optional.ofNullable(clusters.get(name));
     }
 
-    /** The versions that the systems reported. */
-    Map<String, String> versions() {
-        return versions;
+    /** Stops all clusters, so that the next comparison starts fresh ones. */
+    void stopAll() {
+        stopAllBut(List.of());
     }
 
     /** Stops all clusters, including any that start later. May be called from another thread. */
@@ -135,13 +191,20 @@ final class Campaign implements AutoCloseable {
         String name = side.name();
         String system = side.contender().name();
         try {
-            var cluster = clusters.containsKey(system) ? clusters.get(system) : start(side.contender());
+            boolean isFresh = !clusters.containsKey(system);
+            var cluster = isFresh ? start(side.contender()) : clusters.get(system);
             var load = side.preparation().on(cluster);
-            if (comparison.coldStart() && name.equals("holdfast")) {
+            if (measuresColdStart(comparison) && name.equals("holdfast")) {
                 measureFirstMinute(ColdStart.Cause.START, comparison, load);
             }
             remarks.accept("burning in " + name + " " + cluster.version());
-            burnIn(load, comparison, side.contender().burnIn(options.burnIn().dividedBy(comparison.burnInDivisor())));
+            boolean isCold = side.contender().runsOnJvm() && (isFresh || !comparison.isWarm());
+            if (!burnIn(load, comparison, isCold ? BurnIn.SLICE : BurnIn.SHORT_SLICE)) {
+                var warning =
+                        "The rate of " + name + " in \"" + comparison.name() + "\" was not level within --burn-in.";
+                remarks.accept(warning);
+                results.warnings.add(warning);
+            }
             loads.put(name, load);
         } catch (IOException e) {
             remarks.accept(name + " cannot be measured: " + e.getMessage());
@@ -159,7 +222,7 @@ final class Campaign implements AutoCloseable {
         }
         try {
             Cluster cluster = contender.start(fresh);
-            versions.put(name, cluster.version());
+            results.versions.put(name, cluster.version());
             clusters.put(name, cluster);
             return cluster;
         } catch (IOException e) {
@@ -168,23 +231,25 @@ final class Campaign implements AutoCloseable {
         }
     }
 
-    private void burnIn(Comparison.Load load, Comparison comparison, Duration atMost)
+    /** Returns whether the rates are level. A single client exercises other code, so it gets its own burn-in. */
+    private boolean burnIn(Comparison.Load load, Comparison comparison, Duration slice)
             throws IOException, InterruptedException {
-        burnInWith(comparison.burnInClients(), load, atMost);
-        if (comparison.clients().contains(1)) {
-            burnInWith(1, load, atMost.dividedBy(ONE_CLIENT_DIVISOR));
+        boolean isLevel = burnInWith(comparison.burnInClients(), load, slice);
+        if (comparison.clients().contains(1) && comparison.burnInClients() > 1) {
+            isLevel &= burnInWith(1, load, BurnIn.SHORT_SLICE);
         }
+        return isLevel;
     }
 
     /** Errors during the burn-in are reported, but do not prevent the measurement. */
-    private void burnInWith(int clients, Comparison.Load load, Duration atMost)
+    private boolean burnInWith(int clients, Comparison.Load load, Duration slice)
             throws IOException, InterruptedException {
-        BurnIn.run(atMost, time -> {
+        return BurnIn.run(options.burnIn(), slice, time -> {
             try {
-                return load.run(clients, Duration.ZERO, time).cpuSecondsPer1000();
+                return load.run(clients, Duration.ZERO, time).perSecond();
             } catch (IOException e) {
                 remarks.accept("an error while burning in: " + e.getMessage());
-                return Double.POSITIVE_INFINITY;
+                return Double.NaN;
             }
         });
     }

@@ -11,35 +11,51 @@ import java.util.stream.Stream;
 
 /**
  * The parts of the workload "client", in the order in which they run. Those with the same peer are adjacent, so that
- * each peer starts only once. A part that mostly runs code of earlier parts has a shorter burn-in.
+ * each peer starts only once.
  */
 enum ClientPart {
-    LOCKS("lock cycles", "cycles", 1, 1, 16, 64, 256),
-    CONTENDED("one contended lock", "grants", 8, 16),
-    MIX("cache with 90 % reads", "calls", 3, 64),
-    MIX_COPIES("cache with 90 % reads, with client copies", "calls", 8, 64),
-    READ_MOSTLY("cache with 99 % reads", "calls", 12, 64),
-    READ_MOSTLY_COPIES("cache with 99 % reads, with client copies", "calls", 8, 64),
-    READS("repeated reads in thousands, with client copies", "k reads", 12, 2),
-    MESSAGES("messages one by one", "messages", 2, 1, 16, 64),
-    PREFETCH("messages one by one, with prefetch", "messages", 8, 16, 64),
-    DELIVERY("from send to consumer, at half the peer's highest rate", "messages", 8, 64),
-    BATCHES("messages by 100", "messages", 8, 16),
-    TOPICS("publications to ten subscriptions", "messages", 2, 16, 64);
+    LOCKS("lock cycles", "lock cycles", "cycles", 1, 16, 64, 256),
+    CONTENDED("one contended lock", "one contended lock", "grants", 16),
+    MIX("cache with 90 % reads", "cache with 10 % writes", "calls", 64),
+    MIX_COPIES("cache with 90 % reads, with client copies", "cache with 10 % writes and client copies", "calls", 64),
+    READ_MOSTLY("cache with 99 % reads", "cache with 1 % writes", "calls", 64),
+    READ_MOSTLY_COPIES(
+            "cache with 99 % reads, with client copies", "cache with 1 % writes and client copies", "calls", 64),
+    READS("repeated reads in thousands, with client copies", "repeated `getReadOnly`", "k reads", 2),
+    MESSAGES("messages one by one", "single messages", "messages", 1, 16, 64),
+    PREFETCH("messages one by one, with prefetch", "single messages with prefetch", "messages", 16, 64),
+    DELIVERY(
+            "from send to consumer, at half the peer's highest rate",
+            "half of the peer's highest rate",
+            "messages",
+            64),
+    BATCHES("messages by 100", "messages by 100", "messages", 16),
+    TOPICS("publications to ten subscriptions", "publications to ten subscriptions", "messages", 16, 64);
 
     private static final int BURN_IN_THREADS = 64;
-    private static final int REPEATED_BURN_IN_DIVISOR = 16;
 
     private final String title;
+    private final String label;
     private final String unit;
-    private final int burnInDivisor;
     private final List<Integer> threads;
 
-    ClientPart(String title, String unit, int burnInDivisor, Integer... threads) {
+    /**
+     * @param title the name in the output and in the result file
+     * @param label the name on the benchmark page
+     */
+    ClientPart(String title, String label, String unit, Integer... threads) {
         this.title = title;
+        this.label = label;
         this.unit = unit;
-        this.burnInDivisor = burnInDivisor;
         this.threads = List.of(threads);
+    }
+
+    String label() {
+        return label;
+    }
+
+    String comparisonName(int instances) {
+        return instances == 1 ? title : title + ", " + instances + " instances";
     }
 
     static ClientPart named(String name) {
@@ -81,13 +97,18 @@ enum ClientPart {
                 && options.urls().isEmpty()
                 && options.burnIn().compareTo(Campaign.COLD_START) >= 0;
         return new Comparison(
-                instances == 1 ? title : title + ", " + instances + " instances",
+                comparisonName(instances),
                 unit,
                 counts,
                 burnInThreads,
-                isFirst ? burnInDivisor : Math.max(burnInDivisor, REPEATED_BURN_IN_DIVISOR),
+                !isFirst || !runsNewCode(),
                 coldStart,
                 this == DELIVERY ? sides.reversed() : sides);
+    }
+
+    /** Whether this is the first part that uses its primitive. */
+    private boolean runsNewCode() {
+        return this == LOCKS || this == MIX || this == MESSAGES || this == TOPICS;
     }
 
     private Stream<DrivenSystem> peers() {

@@ -77,7 +77,7 @@ final class ClosedLoop {
 
         /** The share of the machine's cores that other programs used, 0 to 1. */
         double others() {
-            return cpu.others() / seconds / Runtime.getRuntime().availableProcessors();
+            return cpu.others() / seconds / CpuClock.CORES;
         }
 
         boolean isValid() {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * One kind of load, and the systems that are measured under it.
  *
  * @param unit what is counted, in the plural
- * @param burnInDivisor by how much the burn-in is shorter than {@code --burn-in}
+ * @param isWarm whether the load mostly runs code that earlier comparisons have run
  * @param coldStart whether Holdfast's first minutes after its start and after a leader change are measured
  */
 record Comparison(
@@ -21,7 +21,7 @@ record Comparison(
         String unit,
         List<Integer> clients,
         int burnInClients,
-        int burnInDivisor,
+        boolean isWarm,
         boolean coldStart,
         List<Side> sides) {
 
@@ -31,7 +31,7 @@ record Comparison(
     private static final int BURN_IN_CLIENTS = 64;
 
     Comparison(String name, String unit, List<Integer> clients, int burnInClients, List<Side> sides) {
-        this(name, unit, clients, burnInClients, 1, false, sides);
+        this(name, unit, clients, burnInClients, false, false, sides);
     }
 
     /** Runs clients against a cluster. */
@@ -68,10 +68,7 @@ record Comparison(
     static List<Comparison> of(BenchOptions options) {
         return switch (options.workload()) {
             case "queue" -> List.of(messages(options, options.batch(), options.clients()));
-            case "client" ->
-                options.parts().stream()
-                        .flatMap(part -> part.comparisons(options).stream())
-                        .toList();
+            case "client", "workers", "report" -> parts(options);
             case "all" ->
                 List.of(
                         locks(options),
@@ -87,6 +84,17 @@ record Comparison(
         };
     }
 
+    private static List<Comparison> parts(BenchOptions options) {
+        var parts = new ArrayList<Comparison>();
+        if (options.usesClientLibraries()) {
+            options.parts().forEach(part -> parts.addAll(part.comparisons(options)));
+        }
+        if (options.includes(ReportPart.WORKERS)) {
+            parts.addAll(WorkerLoad.comparisons(options));
+        }
+        return parts;
+    }
+
     /** This comparison without the given systems, and without {@link #HOLDFAST_JAVA} if it then has no peer. */
     Comparison without(Set<String> systems) {
         var left = new ArrayList<>(sides);
@@ -94,7 +102,7 @@ record Comparison(
         if (left.stream().map(Side::name).noneMatch(DrivenSystem::isPeer)) {
             left.removeIf(side -> side.name().equals(HOLDFAST_JAVA));
         }
-        return new Comparison(name, unit, clients, burnInClients, burnInDivisor, coldStart, List.copyOf(left));
+        return new Comparison(name, unit, clients, burnInClients, isWarm, coldStart, List.copyOf(left));
     }
 
     private static Comparison locks(BenchOptions options) {

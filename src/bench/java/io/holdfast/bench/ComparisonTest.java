@@ -2,7 +2,10 @@ package io.holdfast.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +24,17 @@ class ComparisonTest {
         assertThat(Comparison.of(BenchOptions.parse(option)).getFirst().sides())
                 .extracting(Comparison.Side::name)
                 .containsExactly(sides.split(" "));
+    }
+
+    @Test
+    void instancesTakeTheNodesInTurnStartingWithAFollower() {
+        var nodes = List.of(Endpoint.loopback(1), Endpoint.loopback(2), Endpoint.loopback(3));
+
+        assertThat(IntStream.range(0, 6)
+                        .map(instance -> new Driver.Settings(nodes, Optional.empty(), instance)
+                                .node(nodes.getFirst())
+                                .port()))
+                .containsExactly(2, 3, 1, 2, 3, 1);
     }
 
     @Test

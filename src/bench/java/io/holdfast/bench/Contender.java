@@ -1,9 +1,6 @@
 package io.holdfast.bench;
 
 import java.io.IOException;
-import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 
 /** A system that can be measured on this machine: Holdfast, a peer, or the {@link Floor} server. */
@@ -21,11 +18,6 @@ interface Contender {
     /** Whether the system runs on a JVM, and therefore needs minutes of load for JIT compilation. */
     default boolean runsOnJvm() {
         return true;
-    }
-
-    /** The longest burn-in that is useful for this system, up to the given time. */
-    default Duration burnIn(Duration atMost) {
-        return runsOnJvm() ? atMost : Collections.min(List.of(atMost, Duration.ofSeconds(3)));
     }
 
     /** Installation instructions if the system is not available on this machine; otherwise empty. */

@@ -3,6 +3,8 @@ package io.holdfast.bench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 
 /** Reads cumulative CPU time in seconds from /proc on Linux. On other systems all values are NaN. */
@@ -11,7 +13,9 @@ final class CpuClock {
     /** The kernel reports CPU time in hundredths of a second (USER_HZ), regardless of its internal tick rate. */
     private static final double TICKS_PER_SECOND = 100;
 
-    /** The CPU time of the servers, of this program, and of the whole machine, which includes both. */
+    static final int CORES = Runtime.getRuntime().availableProcessors();
+
+    /** The CPU time of the servers, of this program with its ended children, and of the whole machine, which includes both. */
     record Reading(double servers, double client, double machine) {
 
         Reading since(Reading earlier) {
@@ -30,6 +34,17 @@ final class CpuClock {
         this.serverPids = serverPids;
     }
 
+    /** Waits for the given time, and returns the shares of the machine, from 0 to 1, that were used meanwhile. */
+    static Reading sample(List<Long> serverPids, Duration time) throws InterruptedException {
+        var clock = new CpuClock(serverPids);
+        var before = clock.read();
+        long began = System.nanoTime();
+        Thread.sleep(time);
+        var used = clock.read().since(before);
+        double capacity = (System.nanoTime() - began) / 1e9 * CORES;
+        return new Reading(used.servers / capacity, used.client / capacity, used.machine / capacity);
+    }
+
     Reading read() {
         double servers = serverPids.isEmpty() ? Double.NaN : 0;
         for (long pid : serverPids) {
@@ -46,10 +61,13 @@ final class CpuClock {
         }
     }
 
-    /** User and system time: fields 14 and 15. Parsing starts after the name, which may contain spaces. */
+    /**
+     * User and system time of a process and its ended children: fields 14 to 17. Parsing starts after the name, which may
+     * contain spaces.
+     */
     static double processSeconds(String stat) {
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-        return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS_PER_SECOND;
+        return Arrays.stream(fields, 11, 15).mapToLong(Long::parseLong).sum() / TICKS_PER_SECOND;
     }
 
     private static double machineSeconds() {

@@ -15,6 +15,12 @@ class CpuClockTest {
     }
 
     @Test
+    void workerProgramsCountAsTheClient() {
+        assertThat(CpuClock.processSeconds("4711 (java) S 1 2 3 4 5 6 7 8 9 10 250 50 90 10 20 0 31 0 9999"))
+                .isEqualTo(4.0);
+    }
+
+    @Test
     void busyTimeIncludesStealButNotIoWait() {
         assertThat(CpuClock.machineSeconds("cpu  100 20 30 4000 500 6 7 8 0 0\ncpu0 1 2 3 4 5 6 7 8 0 0\n"))
                 .isEqualTo(1.71);

@@ -5,8 +5,6 @@ import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -29,9 +27,6 @@ record DrivenSystem(Contender server, String driver, String cycle) implements Co
             "RedisDriver",
             "NOT CONSENSUS: GET and SET at the primary, with a socket per thread. Each SET is followed by WAIT 1.");
 
-    /** Enough for the JIT compilation of a client alone. */
-    private static final Duration CLIENT_BURN_IN = Duration.ofSeconds(20);
-
     /** Selects one of the loads of a connected client. */
     interface LoadSelector {
         Comparison.Load from(ClientLoads loads) throws IOException, InterruptedException;
@@ -41,7 +36,7 @@ record DrivenSystem(Contender server, String driver, String cycle) implements Co
         return new DrivenSystem(
                 options.holdfast(),
                 "HoldfastDriver",
-                "the Java client, with a session per instance; a follower is listed first.");
+                "the Java client, with a session per instance; the caches of the instances take the nodes in turn.");
     }
 
     private static DrivenSystem peer(Contender server, String driver) {
@@ -65,8 +60,8 @@ record DrivenSystem(Contender server, String driver, String cycle) implements Co
     }
 
     @Override
-    public Duration burnIn(Duration atMost) {
-        return server.runsOnJvm() ? atMost : Collections.min(List.of(atMost, CLIENT_BURN_IN));
+    public boolean runsOnJvm() {
+        return server.runsOnJvm();
     }
 
     @Override

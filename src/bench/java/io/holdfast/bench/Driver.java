@@ -20,7 +20,13 @@ interface Driver extends AutoCloseable {
      * @param sessionTtl the TTL of sessions, if the system has any; empty for the client's default
      * @param instance the number of this instance, from 0
      */
-    record Settings(List<Endpoint> nodes, Optional<Duration> sessionTtl, int instance) {}
+    record Settings(List<Endpoint> nodes, Optional<Duration> sessionTtl, int instance) {
+
+        /** The node of this instance. The instances take the nodes in turn, and the leader comes last. */
+        Endpoint node(Endpoint leader) {
+            return Endpoint.withLast(leader, nodes).get(instance % nodes.size());
+        }
+    }
 
     /** An exclusive lock, used by one thread. */
     interface Mutex {

@@ -3,6 +3,7 @@ package io.holdfast.bench;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,6 +20,10 @@ final class FailoverBench {
         void inject() throws IOException, InterruptedException;
     }
 
+    /** The longest time without a cycle after one fault. */
+    record Outage(String fault, int clients, long millis) {}
+
+    private final List<Outage> outages = new ArrayList<>();
     private final BenchOptions options;
     private final PrintStream out;
 
@@ -27,7 +32,7 @@ final class FailoverBench {
         this.out = out;
     }
 
-    void run() throws IOException, InterruptedException {
+    List<Outage> run() throws IOException, InterruptedException {
         try (var nodes = new Nodes(options.directory(), "holdfast-failover", options.keepsFiles())) {
             Runtime.getRuntime().addShutdownHook(new Thread(nodes::close));
             var endpoints = options.holdfast().start(nodes).endpoints();
@@ -43,6 +48,7 @@ final class FailoverBench {
                 }
             }
         }
+        return outages;
     }
 
     private void round(Nodes nodes, List<Endpoint> endpoints, Driver fleet, int clients)
@@ -75,6 +81,7 @@ final class FailoverBench {
                 gaps.cycleCompleted();
             }
         });
+        outages.add(new Outage(name, clients, gaps.longestMillis()));
         out.printf(Locale.ROOT, "leader %s, %d clients: no cycle for %d ms%n", name, clients, gaps.longestMillis());
     }
 

@@ -79,8 +79,7 @@ final class FeatureCosts {
         };
     }
 
-    /** The sides share the time for the burn-in. */
     private static Comparison comparison(String name, String unit, List<Integer> clients, Side... sides) {
-        return new Comparison(name, unit, clients, clients.getLast(), sides.length, false, List.of(sides));
+        return new Comparison(name, unit, clients, clients.getLast(), List.of(sides));
     }
 }

@@ -105,7 +105,8 @@ final class GrowthBench {
                 .toList();
         BurnIn.run(
                 options.burnIn(),
-                time -> new ClosedLoop(pids, Duration.ZERO, time).run(clients).cpuSecondsPer1000());
+                BurnIn.SLICE,
+                time -> new ClosedLoop(pids, Duration.ZERO, time).run(clients).perSecond());
     }
 
     private GrowthRow measure(Side growing, Optional<Side> control) throws IOException, InterruptedException {

@@ -18,10 +18,6 @@ enum RequiredClients {
         } catch (IllegalArgumentException e) {
             return NONE;
         }
-        // The Java client tests whether RabbitMQ has started.
-        if (options.workload().equals("workers") && options.wants("rabbitmq")) {
-            return ALL;
-        }
         if (Comparison.of(options).stream()
                 .flatMap(it -> it.sides().stream())
                 .anyMatch(RequiredClients::needsPeerClient)) {

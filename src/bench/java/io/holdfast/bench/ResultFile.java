@@ -81,6 +81,8 @@ record ResultFile(Instant startedAt, BenchOptions options, MachineDescription ma
         content.put("measureMillis", options.measure().toMillis());
         content.put("burnInMillis", options.burnIn().toMillis());
         content.put("rounds", options.rounds());
+        content.put("clusters", options.clusters());
+        content.put("backgroundMaxPercent", options.backgroundMaxPercent());
         content.put("ttlSeconds", options.ttlSeconds());
         content.put("implicitSessions", options.implicit());
         content.put("oneClusterAtATime", options.separately());

@@ -30,6 +30,9 @@ record Run(
         static final Latencies UNKNOWN = new Latencies(Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
 
         static Latencies of(LatencyHistogram seen) {
+            if (seen.total() == 0) {
+                return UNKNOWN;
+            }
             return new Latencies(
                     millis(seen.meanNanos()),
                     millis(seen.percentileNanos(50)),
@@ -42,7 +45,6 @@ record Run(
     record Errors(long errors, long warmupErrors, String firstError, long retries, long connections) {}
 
     static Run of(String contender, int round, int clients, ClosedLoop.Outcome outcome) {
-        var deliveries = outcome.of(ClosedLoop.OperationKind.DELIVERY);
         return new Run(
                 contender,
                 round,
@@ -50,7 +52,7 @@ record Run(
                 outcome.seconds(),
                 outcome.operations(),
                 Latencies.of(outcome.all()),
-                deliveries.total() == 0 ? Latencies.UNKNOWN : Latencies.of(deliveries),
+                Latencies.of(outcome.of(ClosedLoop.OperationKind.DELIVERY)),
                 outcome.trouble(),
                 outcome.cpu().servers(),
                 outcome.cpu().client(),
@@ -62,6 +64,22 @@ record Run(
         var none = Latencies.UNKNOWN;
         var trouble = new Errors(0, 0, "", 0, 0);
         return new Run(contender, round, clients, 0, 0, none, none, trouble, Double.NaN, Double.NaN, Double.NaN, why);
+    }
+
+    Run inRound(int other) {
+        return new Run(
+                contender,
+                other,
+                clients,
+                seconds,
+                cycles,
+                latencies,
+                deliveries,
+                trouble,
+                serverCpuSeconds,
+                clientCpuSeconds,
+                othersShare,
+                failure);
     }
 
     double cyclesPerSecond() {

@@ -1,0 +1,122 @@
+package io.holdfast.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Test;
+
+/** Combines the results of several clusters, and formats them as a report. */
+class ReportTest {
+
+    private final BenchOptions options = BenchOptions.parse("report");
+    private final Results results = new Results();
+
+    static Run run(String system, int round, int threads, long perSecond, double background) {
+        var latencies = new Run.Latencies(2, 2, 3, 4, 5);
+        var noErrors = new Run.Errors(0, 0, "", 0, 0);
+        return new Run(system, round, threads, 1, perSecond, latencies, latencies, noErrors, 3, 1, background, "");
+    }
+
+    /** Adds a cluster with one round. */
+    private void add(String name, int threads, long holdfastRate, String peer, long peerRate) {
+        var comparison = results.runs.keySet().stream()
+                .filter(it -> it.name().equals(name))
+                .findFirst()
+                .orElseGet(() -> Comparison.of(options).stream()
+                        .filter(it -> it.name().equals(name))
+                        .findFirst()
+                        .orElseThrow());
+        results.add(
+                comparison,
+                List.of(run("holdfast", 1, threads, holdfastRate, 0.02), run(peer, 1, threads, peerRate, 0.04)));
+    }
+
+    private String report() {
+        return new Report(options, new MachineDescription(2, "Linux", "a VM", "ext4", 0.25), results, 3).markdown();
+    }
+
+    @Test
+    void ratiosOfSeveralClustersAreCombinedWithoutMixingTheirRuns() {
+        add("lock cycles", 64, 3_000, "zookeeper", 1_000);
+        add("lock cycles", 64, 6_000, "zookeeper", 3_000);
+
+        assertThat(new Ratios(results.of("lock cycles")).holdfastTo("zookeeper", 64, Ratios.Figure.CYCLES))
+                .contains(new Ratios.Ratio(2.5, 2, 3, 2));
+    }
+
+    @Test
+    void reportNamesTheThreadsOfEachRowAndKeepsWorseRatios() {
+        add("lock cycles", 1, 300, "zookeeper", 600);
+        add("cache with 90 % reads", 64, 8_000, "zookeeper", 4_000);
+        add("cache with 90 % reads, 16 instances", 64, 3_000, "zookeeper", 5_000);
+        add("repeated reads in thousands, with client copies", 2, 10_000, "hazelcast", 10_000);
+
+        assertThat(report().lines())
+                .contains(
+                        "| lock cycles, ZooKeeper | 1 | 300 | 0.50 (0.50–0.50) | 1.00 |  |  |  |",
+                        "| cache with 10 % writes, ZooKeeper | 64 | 8,000 | 2.00 (2.00–2.00) | 1.00 | 3,000 "
+                                + "| 0.60 (0.60–0.60) | 1.00 |",
+                        "| repeated `getReadOnly`, Hazelcast | 2 | 10,000,000 | 1.00 (1.00–1.00) | 1.00 |  |  |  |",
+                        "| Holdfast | 10.0 ms |",
+                        "| Locks, one thread | ZooKeeper | 0.5 |  |",
+                        "| Cache with 10 % writes, 64 threads | ZooKeeper | 2.0 | 0.6 |");
+    }
+
+    @Test
+    void reportHasTheDeliveriesAndTheWorkers() {
+        add("messages one by one, with prefetch, 16 instances", 16, 2_000, "rabbitmq", 1_000);
+        add("TypeScript; amqplib; prefetch 0", 16, 3_000, "rabbitmq", 4_000);
+        add("TypeScript; amqplib; prefetch 200", 16, 9_000, "rabbitmq", 9_000);
+
+        assertThat(report().lines())
+                .contains(
+                        "| single messages with prefetch | 16 | 16 | 2, 4 ms | 2, 4 ms |",
+                        "| TypeScript; amqplib | 16 | 3,000 | 0.75 (0.75–0.75) | 9,000 | 1.00 (1.00–1.00) |",
+                        "| RabbitMQ | 4 (4–4) |");
+    }
+
+    @Test
+    void reportCombinesIdleCostsAndOutagesOfAllClusters() {
+        results.idleCosts.addAll(List.of(new IdleCost("etcd", 20, 0.01), new IdleCost("etcd", 30, 0.02)));
+        List.of(300L, 200L, 1_100L).forEach(it -> results.outages.add(new FailoverBench.Outage("killed", 16, it)));
+
+        assertThat(report().lines())
+                .contains("| etcd | 25 (20–30) | 1.5 (1.0–2.0) |", "| killed | 16 | 300 (200–1,100) |");
+    }
+
+    @Test
+    void reportStatesItsMethodAndStartsWithItsWarnings() {
+        assertThat(report())
+                .startsWith("# Benchmark results")
+                .contains("./holdfast bench report\n", "5 rounds of 5 s on each of 2 fresh clusters", "5 %", "3 in all")
+                .doesNotContain("## Failover");
+
+        results.warnings.add("The run is incomplete.");
+        assertThat(report()).startsWith("# Resolve before publishing\n\n* The run is incomplete.\n");
+    }
+
+    @Test
+    void chartIsWellFormedAndScalesItsBars() throws Exception {
+        add("lock cycles", 64, 7_000, "zookeeper", 1_000);
+        add("lock cycles, 16 instances", 64, 1_000, "zookeeper", 1_000);
+
+        var svg = new RatioChart(results, List.of(1, 16)).svg();
+
+        DocumentBuilderFactory.newInstance()
+                .newDocumentBuilder()
+                .parse(new ByteArrayInputStream(svg.getBytes(StandardCharsets.UTF_8)));
+        assertThat(svg).contains("Locks, 64 threads (ZooKeeper)", "width=\"490\"", "width=\"70\"", ">7.00<");
+    }
+
+    @Test
+    void residentMemoryIsReadFromTheStatusOfALiveProcess() throws IOException {
+        assertThat(IdleCost.residentMebibytes("VmHWM:\t  999999 kB\nVmRSS:\t  409600 kB\nRssAnon:\t 1 kB\n"))
+                .isEqualTo(400);
+        assertThatIOException().isThrownBy(() -> IdleCost.residentMebibytes("State:\tZ (zombie)\n"));
+    }
+}
