@@ -149,7 +149,8 @@ final class Bench {
     /** Prints and writes the results, and returns whether all are valid. */
     private boolean publish(ResultFile file) throws IOException {
         out.println("Versions: " + results.versions);
-        out.println("Results: " + file.write(results.runs, results.versions, overhead, results.coldStarts));
+        var resultFile = file.write(results.runs, results.versions, overhead, results.coldStarts);
+        out.println("Results: " + resultFile);
         overhead.ifPresent(it -> out.print("\n" + it.text()));
         if (options.hasParts() && options.measuresHoldfast()) {
             out.print("\n" + ResultTable.overview(results.runs));
@@ -162,7 +163,7 @@ final class Bench {
         }
         if (options.writesReport()) {
             var report = new Report(options, file.machine(), results, backgroundLimit.discardedRounds());
-            report.write().forEach(path -> out.println("Report: " + path));
+            report.write(resultFile).forEach(path -> out.println("Report: " + path));
         }
         return invalid == 0 && overhead.map(Overhead::isValid).orElse(true);
     }

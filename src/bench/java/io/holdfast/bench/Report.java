@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 /** The results of the workload "report": the figures of the benchmark page and the README, with their method. */
 record Report(BenchOptions options, MachineDescription machine, Results results, int discardedRounds) {
 
-    /** Writes the text and the chart into the directory of the options, and returns their files. */
-    List<Path> write() throws IOException {
+    /** Writes the text and the chart next to the result file and with its name, and returns their files. */
+    List<Path> write(Path resultFile) throws IOException {
+        var name = resultFile.toString().replaceFirst("\\.json$", "");
+        var chart = new RatioChart(results, instances()).svg();
         return List.of(
-                Files.writeString(options.directory().resolve("report.md"), markdown()),
-                Files.writeString(
-                        options.directory().resolve("benchmark.svg"), new RatioChart(results, instances()).svg()));
+                Files.writeString(Path.of(name + ".md"), markdown()), Files.writeString(Path.of(name + ".svg"), chart));
     }
 
     String markdown() {
