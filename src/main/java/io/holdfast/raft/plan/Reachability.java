@@ -17,7 +17,7 @@ import java.util.Set;
  * @param current the links that have been blocked for several rounds, and still are
  * @param declining the nodes that decline leadership
  * @param suspected for how many rounds each other link has been reported as blocked
- * @param remembered for how many more rounds each link counts as recently blocked
+ * @param remembered for how many more rounds each link counts as recently blocked, and needs no new confirmation
  */
 public record Reachability(
         LinkMatrix current, Set<String> declining, Map<Link, Integer> suspected, Map<Link, Integer> remembered) {
@@ -39,7 +39,7 @@ public record Reachability(
         for (var report : reports) {
             for (var unreached : report.unreached()) {
                 var link = new Link(report.node(), unreached);
-                if (current.blocked().contains(link) && nodes.contains(unreached)) {
+                if (remembered.containsKey(link) && nodes.contains(unreached)) {
                     blocked.add(link);
                 } else if (nodes.contains(unreached)) {
                     suspects.put(link, suspected.getOrDefault(link, 0) + 1);

@@ -55,6 +55,16 @@ class ReachabilityTest {
     }
 
     @Test
+    void blockedLinkNeedsNoNewConfirmationAfterAMissingReport() {
+        rounds(Reachability.ROUNDS_TO_CONFIRM, report("n1", "n3"), report("n3"));
+
+        rounds(1, report("n1", "n3"));
+        rounds(1, report("n1", "n3"), report("n3"));
+
+        assertThat(reachability.current().blocked()).containsOnly(N1_TO_N3);
+    }
+
+    @Test
     void leaderWithoutAMajorityOrOfAnEarlierTermIsolatesNobody() {
         var matrix = new LinkMatrix(Set.copyOf(THREE), Set.of(N1_TO_N3, new Link("n2", "n3")));
 
