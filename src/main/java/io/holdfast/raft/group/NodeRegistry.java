@@ -17,6 +17,7 @@ import io.holdfast.nodes.ReplicaAssignment;
 import io.holdfast.nodes.Topology;
 import io.holdfast.raft.log.AppliedState;
 import io.holdfast.raft.peer.PeerDirectory;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,6 +33,11 @@ import org.slf4j.LoggerFactory;
  * each data group is assigned to.
  */
 public final class NodeRegistry implements NodeRegions {
+
+    /** Orders the rows of different copies of one registry, oldest first. Each change adds a row or advances its time. */
+    public static final Comparator<List<NodeRecord>> RECENCY = Comparator.<List<NodeRecord>>comparingLong(
+                    rows -> rows.stream().mapToLong(NodeRecord::sinceMillis).sum())
+            .thenComparingInt(List::size);
 
     private static final Logger LOG = LoggerFactory.getLogger("io.holdfast.story");
 

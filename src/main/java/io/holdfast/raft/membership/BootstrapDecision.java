@@ -57,7 +57,8 @@ public record BootstrapDecision(
     Verdict given(List<String> asked, Map<String, Introduction> introductions, boolean isSearching) {
         for (var introduction : introductions.values()) {
             if (!introduction.clusterId().isEmpty()) {
-                return join(introduction);
+                return join(
+                        introduction, ClusterBootstrap.latestNodes(introductions.values(), introduction.clusterId()));
             }
         }
         if (otherFounders == null) {
@@ -99,7 +100,7 @@ public record BootstrapDecision(
                         + String.join(", ", silent));
     }
 
-    private Verdict join(Introduction known) {
+    private Verdict join(Introduction known, List<NodeRecord> nodes) {
         var mismatch = groupMismatch(dataGroups, known.dataGroups());
         if (mismatch != null) {
             return new Verdict.Refuse(mismatch);
@@ -111,8 +112,8 @@ public record BootstrapDecision(
                     + " restore into nodes that all have empty data directories");
         }
         return self.birth().equals(known.founders().get(self.node()))
-                ? new Verdict.Found(identity(self.node(), known.clusterId(), known.founders()), known.knownNodes())
-                : new Verdict.Rejoin(identity(newPeer, known.clusterId(), known.founders()), known.knownNodes());
+                ? new Verdict.Found(identity(self.node(), known.clusterId(), known.founders()), nodes)
+                : new Verdict.Rejoin(identity(newPeer, known.clusterId(), known.founders()), nodes);
     }
 
     /** Why a node configured with this number of data groups cannot take part in the cluster; null if it can. */

@@ -1,5 +1,7 @@
 package io.holdfast.raft.membership;
 
+import io.holdfast.nodes.NodeRecord;
+import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.membership.BootstrapDecision.Verdict;
 import io.holdfast.raft.peer.PeerClients;
@@ -11,8 +13,10 @@ import io.holdfast.raft.storage.RestoreMark;
 import io.holdfast.store.Identity;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -99,10 +103,19 @@ public final class ClusterBootstrap {
 
     /** Asks the reachable nodes of this node's cluster for its current members. */
     public void learnMembers(Identity self) {
-        introductions(self).values().stream()
-                .filter(other -> other.clusterId().equals(self.clusterId())
-                        && !other.knownNodes().isEmpty())
-                .forEach(other -> peerDirectory.learn(other.knownNodes()));
+        var nodes = latestNodes(introductions(self).values(), self.clusterId());
+        if (!nodes.isEmpty()) {
+            peerDirectory.learn(nodes);
+        }
+    }
+
+    /** The most recent node registry of the cluster among the answers. Spares and cut-off nodes may have older ones. */
+    static List<NodeRecord> latestNodes(Collection<Introduction> answers, String clusterId) {
+        return answers.stream()
+                .filter(answer -> answer.clusterId().equals(clusterId))
+                .map(Introduction::knownNodes)
+                .max(NodeRegistry.RECENCY)
+                .orElse(List.of());
     }
 
     /** The identity responses of all reachable nodes with this cluster name, by address. */

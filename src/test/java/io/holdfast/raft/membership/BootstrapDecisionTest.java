@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import io.holdfast.cluster.ClusterNode;
+import io.holdfast.nodes.NodeCommand.Enlist;
+import io.holdfast.nodes.NodeRecord;
+import io.holdfast.nodes.NodeRecord.Status;
 import io.holdfast.raft.membership.BootstrapDecision.Verdict;
 import io.holdfast.raft.peer.PeerResponse.Introduction;
 import io.holdfast.store.Identity;
@@ -62,6 +65,24 @@ class BootstrapDecisionTest {
         var second = (Verdict.Found) decide(node("n2", "n2-disk", List.of("n1")), List.of(empty("n1", 3)), false);
 
         assertThat(first.identity().clusterId()).isEqualTo(second.identity().clusterId());
+    }
+
+    @Test
+    void aJoiningNodeAdoptsTheLatestRegistryAmongTheAnswers() {
+        var place = new Enlist("n1", "n1", "n1:7080", "http://n1", "http://n1");
+        var older = List.of(new NodeRecord(place, Status.ACTIVE, 1));
+        var latest = List.of(new NodeRecord(place, Status.RETIRING, 2));
+
+        for (var answers : List.of(
+                List.of(knowing("n2", older), knowing("n3", latest)),
+                List.of(knowing("n2", latest), knowing("n3", older)))) {
+            assertThat(((Verdict.Rejoin) decide(JOINER, answers, false)).knownNodes())
+                    .isEqualTo(latest);
+        }
+    }
+
+    private static Introduction knowing(String node, List<NodeRecord> rows) {
+        return new Introduction("test", node, node + "-disk", "id", 3, Map.of(), rows);
     }
 
     private static Verdict decide(BootstrapDecision node, List<Introduction> answers, boolean isSearching) {
