@@ -1,6 +1,7 @@
 package io.holdfast.raft;
 
 import io.holdfast.cluster.RaftGroupView;
+import io.holdfast.nodes.NodeRecord;
 import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.StartupDecision.Step;
 import io.holdfast.raft.backup.ClusterRestore;
@@ -243,7 +244,7 @@ final class NodeParticipation {
             }
             case Verdict.Rejoin(var newcomer, var knownNodes) -> {
                 setup.members().learn(knownNodes);
-                rejoin(newcomer);
+                rejoin(newcomer, knownNodes);
             }
             case Verdict.Refuse(var reason) -> refuse(reason);
             case Verdict.Wait _ -> LOG.debug("the node is stopping before it has joined the cluster");
@@ -268,7 +269,12 @@ final class NodeParticipation {
         enterUnlessLeaving(() -> restore.isFor(founder) ? restartEngine(founder) : groups.prepare(founder));
     }
 
-    private void rejoin(Identity newcomer) {
+    private void rejoin(Identity newcomer, List<NodeRecord> knownNodes) {
+        // An edge node cannot replace a voter of its name, and instead waits for the removal of that voter.
+        knownNodes.stream()
+                .filter(row -> row.node().equals(newcomer.node()) && !row.isLeaving())
+                .filter(_ -> setup.node().role() != NodeRole.EDGE)
+                .forEach(row -> clusterMembership.greetings().succeed(row.peer()));
         // Joining would remove the older peer of this name, so that must not be running.
         clusterMembership.greetings().greetAtStart(newcomer, List.of());
         if (state() instanceof NodeState.Refused) {

@@ -8,7 +8,6 @@ import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.NodeStatus;
 import io.holdfast.cluster.NotLeaderException;
 import io.holdfast.cluster.OutcomeUnknownException;
-import io.holdfast.cluster.PeerState;
 import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.core.Command;
 import io.holdfast.core.IdempotencyKey;
@@ -246,21 +245,13 @@ final class LocalCluster implements AutoCloseable {
                 this::describe);
     }
 
-    /** Waits until the leader of the coordination group considers the node failed. */
-    void awaitFailed(String node) {
-        Eventually.until(
-                () -> status(node).map(NodeStatus::state).equals(Optional.of(PeerState.FAILED)), this::describe);
-    }
-
     /** The node's standing according to the leader of the coordination group. */
     MembershipState standing(String node) {
-        return status(node).map(NodeStatus::standing).orElse(MembershipState.UNKNOWN);
-    }
-
-    private Optional<NodeStatus> status(String node) {
         return leader().view().nodes().stream()
                 .filter(status -> status.member().node().equals(node))
-                .findFirst();
+                .map(NodeStatus::standing)
+                .findFirst()
+                .orElse(MembershipState.UNKNOWN);
     }
 
     RatisCoordinationGroup start(String node) {

@@ -113,6 +113,24 @@ class MembershipChangeTest {
         }
     }
 
+    /** Two nodes that compete for one place both open a replica, and one of them becomes a spare. */
+    @Test
+    void aSpareWithAnEmptyReplicaLearnsOfNewNodes() throws IOException {
+        try (var cluster =
+                LocalCluster.open(data, 3, 0).voters(3, Duration.ZERO).startAll()) {
+            cluster.join("n4");
+            awaitStanding(cluster, "n4", MembershipState.SPARE);
+            var spare = cluster.raftNode("n4");
+            cluster.replica("n4", LocalCluster.COORDINATION).open(spare.ratisServer(), List.of());
+
+            cluster.join("n5");
+
+            var registry = spare.clusterMembership().nodeRegistry();
+            Eventually.until(
+                    () -> registry.row("n5") != null, () -> registry.rows().toString());
+        }
+    }
+
     @Test
     void theLeaderItselfCanBeRemoved() throws IOException {
         try (var cluster = LocalCluster.open(data, 3, 2).startAll()) {

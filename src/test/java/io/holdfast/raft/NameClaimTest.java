@@ -137,7 +137,17 @@ class NameClaimTest {
         try (var cluster = LocalCluster.open(root, 1, 0).startAll()) {
             var node = cluster.raftNode("n1");
             var earlier = new GreetingMessage(
-                    "test", node.clusterId(), "", "n2", "127.0.0.1:1", List.of(), List.of(), null, false, List.of());
+                    "test",
+                    node.clusterId(),
+                    "",
+                    "n2",
+                    "127.0.0.1:1",
+                    List.of(),
+                    List.of(),
+                    null,
+                    false,
+                    List.of(),
+                    null);
 
             var response =
                     (PeerResponse.Greeted) node.clusterMembership().greetings().answer(earlier);
@@ -153,7 +163,17 @@ class NameClaimTest {
 
     private static GreetingMessage greetingOf(RaftNode node) {
         var probe = new GreetingMessage(
-                "test", node.clusterId(), "", "n1", "127.0.0.1:1", List.of(), List.of(), "probe", true, List.of());
+                "test",
+                node.clusterId(),
+                "",
+                "n1",
+                "127.0.0.1:1",
+                List.of(),
+                List.of(),
+                "probe",
+                true,
+                List.of(),
+                null);
         return ((PeerResponse.Greeted) node.clusterMembership().greetings().answer(probe)).own();
     }
 

@@ -126,8 +126,6 @@ final class PermanentFaults {
         if (outside.size() > 1 || remedy == Remedy.EMPTY_DISK) {
             outside.forEach(this::crash);
         }
-        // It would also rely on a failed node until the leaders have noticed the failure.
-        outside.stream().filter(node -> !isRunning(node)).forEach(cluster::awaitFailed);
         retire(leaving);
         if (2 * inside.size() < founded) {
             supplyNode();

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the removal of a node that shares its groups with a dead one. */
+/** Tests the removal of a node that shares its groups with a dead or unreachable one. */
 @Slow
 @Concurrent
 class RemovalWithFailedNodeTest {
@@ -81,6 +81,46 @@ class RemovalWithFailedNodeTest {
         }
     }
 
+    @Test
+    void aRemovalThatStartsBeforeABlockedLinkIsDetectedKeepsTheMajority() throws IOException {
+        try (var cluster = threeVoters()) {
+            cluster.awaitRegistered();
+            cluster.transferLeadership(LocalCluster.COORDINATION, "n1");
+            cluster.transferLeadership(0, "n1");
+
+            cluster.block("n1", "n3", PeerLinks.Filter.DROP);
+            cluster.block("n2", "n3", PeerLinks.Filter.DROP);
+            retire(cluster, "n2");
+            cluster.join("n4");
+
+            awaitStanding(cluster, "n2", MembershipState.REMOVED);
+            cluster.crash(List.of("n2", "n3"));
+            var writes = new CountedWrites(cluster);
+            AvailabilityHistory.GROUPS.forEach(group -> writes.assertServes("n4", group));
+        }
+    }
+
+    @Test
+    void aRemovalAlsoAppliesToAnEmptyDiskThatIsAlreadyWaitingToJoin() throws IOException {
+        try (var cluster = threeVoters()) {
+            cluster.awaitRegistered();
+            cluster.crash(List.of("n3"));
+            cluster.wipe("n3");
+            // A leader admits no node that it cannot reach.
+            cluster.running().forEach(node -> cluster.block(node, "n3", PeerLinks.Filter.REJECT));
+            cluster.start("n3");
+            var waiting = cluster.raftNode("n3").clusterMembership();
+            Eventually.until(() -> waiting.nodeRegistry().row("n3") != null, waiting::absence);
+
+            retire(cluster, "n3");
+            awaitStanding(cluster, "n3", MembershipState.REMOVED);
+            cluster.heal("n3");
+
+            Eventually.until(() -> waiting.absence().contains("was removed"), waiting::absence);
+            assertThat(cluster.standing("n3")).isEqualTo(MembershipState.REMOVED);
+        }
+    }
+
     private LocalCluster threeVoters() throws IOException {
         return LocalCluster.open(data, 3, 1)
                 .replicas(3)
@@ -88,11 +128,9 @@ class RemovalWithFailedNodeTest {
                 .startAll();
     }
 
-    /** The removal starts only when the leaders have noticed the failure; before that, they would trust the node. */
     private static void failAndRetire(LocalCluster cluster, String dead, String leaving) {
         cluster.awaitRegistered();
         cluster.crash(List.of(dead));
-        cluster.awaitFailed(dead);
         retire(cluster, leaving);
     }
 

@@ -104,13 +104,13 @@ public final class ClusterMembership {
         this.leadershipTransfer = new LeadershipTransfer(peerDirectory, peerClients, this::successors);
         this.failureDetector = new FailureDetector(peerDirectory, peerClients, leaderHints);
         this.admissions = new AdmissionRequests(peerDirectory, peerClients, nodeRegistry, failureDetector);
-        this.registrar = new Registrar(nodeRegistry, failureDetector, features);
-        this.registration = new NodeRegistration(setup, node.identity(), nodeRegistry, registrar, admissions);
         this.metadataCopy = new MetadataCopy(setup, codec, peerClients, node.identity());
         this.conflicts = new ClusterConflicts(setup, node);
         this.links = new LinkSurvey(peerDirectory, failureDetector, groups, node.declinesLeadership());
         var claims = new NameClaims(peerDirectory, conflicts, this::leadsCoordination);
         this.greetings = new GreetingExchange(setup, peerClients, node, conflicts, links, claims);
+        this.registrar = new Registrar(nodeRegistry, failureDetector, features, greetings);
+        this.registration = new NodeRegistration(setup, node.identity(), nodeRegistry, registrar, admissions);
         this.founderGuard = new FounderGuard(setup, peerClients, nodeRegistry, node.identity(), conflicts);
         var registryReader = new RegistryReader(metadataCopy, groups);
         this.executor = new MembershipExecutor(
@@ -122,6 +122,7 @@ public final class ClusterMembership {
                         failureDetector,
                         leaderHints,
                         links,
+                        greetings,
                         leadershipTransfer),
                 dataGroups,
                 task -> Thread.ofVirtual().name("membership").start(task));
@@ -131,7 +132,13 @@ public final class ClusterMembership {
         this.maintenance = new MembershipMaintenance(
                 node,
                 new MembershipMaintenance.Dependencies(
-                        peerDirectory, nodeRegistry, clusterBootstrap, peerClients, failureDetector, metadataCopy),
+                        peerDirectory,
+                        nodeRegistry,
+                        clusterBootstrap,
+                        peerClients,
+                        failureDetector,
+                        metadataCopy,
+                        greetings),
                 groups);
     }
 
@@ -319,7 +326,7 @@ public final class ClusterMembership {
             // Before the pings: a node of another cluster declines them, which closes the connection.
             IsolatedCheck.run("greetings", () -> greetings.tick(all, !areAllAlive));
             IsolatedCheck.run("founder", () -> founderGuard.tick(all.getFirst()));
-            IsolatedCheck.run("links", links::tick);
+            IsolatedCheck.run("links", () -> links.tick(nowMillis));
             IsolatedCheck.run("membership decisions", executor::tick);
             IsolatedCheck.run("leader load", () -> leaderLoadMonitor.tick(all, nowMillis));
             if (features.agreed() >= FeatureBound.TOPOLOGY) {

@@ -50,6 +50,7 @@ public final class GreetingExchange {
     private final NameClaims claims;
     private final AddressFile addressFile;
     private final List<String> groupNames;
+    private final LinkEvidence evidence = new LinkEvidence();
     private final String process = UUID.randomUUID().toString();
     private final long startMillis = nowMillis();
 
@@ -61,6 +62,8 @@ public final class GreetingExchange {
 
     /** Whether this process is exiting in favor of another. It then claims nothing, which could stop that one too. */
     private volatile boolean isDisplaced;
+
+    private volatile @Nullable String predecessor;
 
     GreetingExchange(
             NodeSetup setup,
@@ -89,6 +92,16 @@ public final class GreetingExchange {
                 .filter(member -> !PeerDirectory.nodeOf(member.getId().toString())
                         .equals(peerDirectory.self().node()))
                 .forEach(member -> peerDirectory.hint(peerDirectory.addressOf(member)));
+    }
+
+    /** Records that this process replaces the disk of an active peer. A removal of that peer then applies to it. */
+    public void succeed(String peer) {
+        predecessor = peer;
+    }
+
+    /** Whether the peer is this node's own, or the one that it replaces. */
+    boolean isOwnOrPredecessor(String peer) {
+        return peer.equals(identity.get().peer()) || peer.equals(predecessor);
     }
 
     /**
@@ -146,6 +159,7 @@ public final class GreetingExchange {
         private final GreetingMessage own;
         private final Collection<RaftPeer> voters;
         private final boolean isAtStart;
+        private final long startNanos = System.nanoTime();
 
         private Round(GreetingMessage own, Collection<RaftPeer> voters, boolean isAtStart) {
             this.own = own;
@@ -178,7 +192,7 @@ public final class GreetingExchange {
                 onNameTaken(taken);
             } else if (response instanceof PeerResponse.Greeted(var theirs)
                     && !identity.get().clusterId().isEmpty()) {
-                var unused = receive(theirs);
+                var unused = receive(theirs, () -> evidence.answered(theirs.peer(), startNanos));
                 // A host name may still resolve to an IP address that another node has taken over.
                 if (theirs.address().equals(address)) {
                     conflicts.decide(theirs, voters);
@@ -226,7 +240,9 @@ public final class GreetingExchange {
         if (self.clusterId().isEmpty() || self.removed() || isDisplaced) {
             return new PeerResponse.Declined("this node belongs to no cluster");
         }
-        var rejection = theirs.isProbe() ? null : receive(theirs).join();
+        long arrivedNanos = System.nanoTime();
+        Runnable onAccepted = () -> evidence.greeted(theirs.peer(), arrivedNanos);
+        var rejection = theirs.isProbe() ? null : receive(theirs, onAccepted).join();
         if (theirs.process() == null) {
             return new PeerResponse.Greeted(own(self).inEarlierForm());
         }
@@ -234,7 +250,7 @@ public final class GreetingExchange {
     }
 
     /** The result is the rejection of the sender's claim to its name; null if there is none. */
-    private CompletableFuture<PeerResponse.@Nullable NameTaken> receive(GreetingMessage theirs) {
+    private CompletableFuture<PeerResponse.@Nullable NameTaken> receive(GreetingMessage theirs, Runnable onAccepted) {
         var self = identity.get();
         conflicts.observe(theirs);
         if (!theirs.clusterId().equals(self.clusterId())) {
@@ -246,7 +262,8 @@ public final class GreetingExchange {
         return claims.judge(theirs, this::probe).whenComplete((rejection, _) -> {
             if (rejection == null) {
                 latest.put(theirs.node(), new Received(theirs, nowMillis()));
-                links.heard(theirs.links());
+                links.heard(theirs.links(), nowMillis());
+                onAccepted.run();
             }
         });
     }
@@ -273,7 +290,7 @@ public final class GreetingExchange {
     }
 
     private GreetingMessage own(Identity self) {
-        return own(self, false, links.outgoing());
+        return own(self, false, links.outgoing(nowMillis()));
     }
 
     private GreetingMessage own(Identity self, boolean isProbe, List<LinkReport> reports) {
@@ -289,7 +306,8 @@ public final class GreetingExchange {
                 isAnyLeaderless ? List.copyOf(peerDirectory.announcements().values()) : List.of(),
                 process,
                 isProbe,
-                reports);
+                reports,
+                predecessor);
     }
 
     private List<String> ownLeaderless() {
@@ -304,8 +322,20 @@ public final class GreetingExchange {
         if (node.equals(peerDirectory.self().node())) {
             return ownLeaderless();
         }
+        var greeting = latestOf(node);
+        return greeting == null ? List.of() : greeting.leaderless();
+    }
+
+    /** The node's last greeting; null unless it is recent. */
+    @Nullable
+    GreetingMessage latestOf(String node) {
         var received = latest.get(node);
-        return received == null ? List.of() : received.greeting().leaderless();
+        return received == null ? null : received.greeting();
+    }
+
+    /** See {@link MembershipOperations#confirmMajority}. */
+    boolean confirmMajority(List<String> peers) {
+        return evidence.awaitMajority(identity.get().peer(), peers, System.nanoTime());
     }
 
     private static long nowMillis() {

@@ -26,8 +26,11 @@ import org.slf4j.LoggerFactory;
 /** Collects the {@link LinkReport}s of all running nodes, and keeps this node's {@link Reachability} up to date. */
 public final class LinkSurvey implements LeaderLinks {
 
-    /** Short enough that a stopped node's report expires before the links to it are confirmed as blocked. */
-    private static final long REPORT_MILLIS_MAX = 4_000;
+    /**
+     * An older report counts in no further round. Short enough that a stopped node's report expires before the links to
+     * it are confirmed as blocked.
+     */
+    private static final long REPORT_MILLIS_MAX = 3_000;
 
     private static final Logger LOG = LoggerFactory.getLogger("io.holdfast.story");
 
@@ -56,21 +59,22 @@ public final class LinkSurvey implements LeaderLinks {
     }
 
     /** Records the reports of a greeting. A relayed report keeps its age, so it cannot circulate for ever. */
-    void heard(List<LinkReport> reports) {
-        long now = nowMillis();
+    void heard(List<LinkReport> reports, long nowMillis) {
         for (var report : reports) {
-            if (peerDirectory.node(report.node()) != null && !report.node().equals(self())) {
+            if (report.ageMillis() <= REPORT_MILLIS_MAX
+                    && peerDirectory.node(report.node()) != null
+                    && !report.node().equals(self())) {
                 received.merge(
                         report.node(),
-                        new Received(report, now - report.ageMillis()),
+                        new Received(report, nowMillis - report.ageMillis()),
                         (known, heard) -> known.madeMillis() > heard.madeMillis() ? known : heard);
             }
         }
     }
 
     /** The reports for a greeting: this node's own, and those of the nodes that some other node does not reach. */
-    List<LinkReport> outgoing() {
-        var reports = reports();
+    List<LinkReport> outgoing(long nowMillis) {
+        var reports = reports(nowMillis);
         var unreached =
                 reports.stream().flatMap(report -> report.unreached().stream()).collect(Collectors.toSet());
         return reports.stream()
@@ -78,9 +82,7 @@ public final class LinkSurvey implements LeaderLinks {
                 .toList();
     }
 
-    private List<LinkReport> reports() {
-        long now = nowMillis();
-        received.values().removeIf(one -> now - one.madeMillis() > REPORT_MILLIS_MAX);
+    private List<LinkReport> reports(long nowMillis) {
         var unreached = peerDirectory.others().stream()
                 .map(ClusterNode::node)
                 .filter(node -> Set.of(PeerState.SUSPECT, PeerState.FAILED).contains(failureDetector.state(node)))
@@ -88,13 +90,17 @@ public final class LinkSurvey implements LeaderLinks {
         var reports = new ArrayList<LinkReport>();
         reports.add(
                 new LinkReport(self(), 0, unreached, LeaderHints.own(groups.get()), declinesLeadership.getAsBoolean()));
-        received.values().forEach(one -> reports.add(one.report().withAge(Math.max(0, now - one.madeMillis()))));
+        for (var one : received.values()) {
+            reports.add(one.report().withAge(Math.max(0, nowMillis - one.madeMillis())));
+        }
         return reports;
     }
 
-    /** Evaluates the reports; called about every second by one thread. */
-    void tick() {
-        var reports = reports();
+    /** Evaluates the reports; called about every second by one thread, with a monotonic time. */
+    void tick(long nowMillis) {
+        var reports = reports(nowMillis);
+        // Reports expire after a round, so that newer ones can arrive first if this process has been paused.
+        received.values().removeIf(one -> nowMillis - one.madeMillis() > REPORT_MILLIS_MAX);
         var before = reachability.current().blocked();
         reachability = reachability.next(reports);
         var matrix = reachability.current();
@@ -152,9 +158,5 @@ public final class LinkSurvey implements LeaderLinks {
 
     private String self() {
         return peerDirectory.self().node();
-    }
-
-    private static long nowMillis() {
-        return System.nanoTime() / 1_000_000;
     }
 }

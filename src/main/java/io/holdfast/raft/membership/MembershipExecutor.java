@@ -1,6 +1,7 @@
 package io.holdfast.raft.membership;
 
 import io.holdfast.raft.group.IsolatedCheck;
+import io.holdfast.raft.group.RegistryView;
 import io.holdfast.raft.plan.LedGroup;
 import io.holdfast.raft.plan.MembershipAction;
 import io.holdfast.raft.plan.MembershipAction.RemovePeer;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -102,21 +104,49 @@ final class MembershipExecutor {
             attempt(group, transfer, LeadershipTransfer.Outcome.FAILED);
             return;
         }
-        // This node's copy may be stale: a group may have been reassigned, or a node may have rejoined.
+        switch (action) {
+            case Transfer transfer -> ifStillDue(group, action, _ -> operations.transfer(group.number, transfer));
+            case UpdateRegistry(var command) -> ifStillDue(group, action, _ -> operations.submit(command));
+            case RemovePeer removal -> remove(group, removal);
+        }
+    }
+
+    /** This node's copy of the registry may be stale: a group may have been reassigned, or a node may have rejoined. */
+    private void ifStillDue(GroupState group, MembershipAction action, Consumer<RegistryView> step) {
         var registry = operations.readRegistry();
-        if (!isDue(group, action, operations.view().with(registry))) {
+        if (isDue(group, action, operations.view().with(registry))) {
+            step.accept(registry);
+        }
+    }
+
+    /** The view lacks recent failures, and a group cannot undo a removal that has cost it its majority. */
+    private void remove(GroupState group, RemovePeer removal) {
+        var remaining = remainingPeers(group, removal);
+        if (remaining.isEmpty() || !operations.confirmMajority(remaining)) {
             return;
         }
-        switch (action) {
-            case Transfer transfer -> operations.transfer(group.number, transfer);
-            case UpdateRegistry(var command) -> operations.submit(command);
-            case RemovePeer removal ->
-                operations.remove(group.number, removal, () -> {
+        ifStillDue(
+                group,
+                removal,
+                registry -> operations.remove(group.number, removal, () -> {
                     // After waiting for other changes, either copy of the registry may be the newer one.
                     var view = operations.view();
-                    return isDue(group, action, view) && isDue(group, action, view.with(registry));
-                });
-        }
+                    return remaining.equals(remainingPeers(group, removal))
+                            && isDue(group, removal, view)
+                            && isDue(group, removal, view.with(registry));
+                }));
+    }
+
+    /** The members after the removal; empty unless this node leads the group. */
+    private List<String> remainingPeers(GroupState group, RemovePeer removal) {
+        var led = operations.led(group.number);
+        return led == null
+                ? List.of()
+                : led.members().stream()
+                        .map(LedGroup.Peer::id)
+                        .filter(peer -> !peer.equals(removal.peer()))
+                        .sorted()
+                        .toList();
     }
 
     private boolean isDue(GroupState group, MembershipAction action, MembershipView view) {

@@ -48,6 +48,7 @@ public final class MembershipMaintenance {
     private final ClusterBootstrap clusterBootstrap;
     private final PeerClients peerClients;
     private final FailureDetector failureDetector;
+    private final GreetingExchange greetings;
     private final Supplier<List<LocalGroup>> groups;
     private final AtomicBoolean announcing = new AtomicBoolean();
     private final AtomicBoolean asking = new AtomicBoolean();
@@ -61,7 +62,8 @@ public final class MembershipMaintenance {
             ClusterBootstrap clusterBootstrap,
             PeerClients peerClients,
             FailureDetector failureDetector,
-            MetadataCopy metadataCopy) {}
+            MetadataCopy metadataCopy,
+            GreetingExchange greetings) {}
 
     MembershipMaintenance(Node node, Dependencies context, Supplier<List<LocalGroup>> groups) {
         this.node = node;
@@ -71,6 +73,7 @@ public final class MembershipMaintenance {
         this.clusterBootstrap = context.clusterBootstrap();
         this.peerClients = context.peerClients();
         this.failureDetector = context.failureDetector();
+        this.greetings = context.greetings();
         this.groups = groups;
     }
 
@@ -87,7 +90,7 @@ public final class MembershipMaintenance {
             leaderSeenMillis = nowMillis;
         }
         announce(coordination);
-        boolean isAlone = (!coordination.isOpen() && !hasMetadata)
+        boolean isAlone = (!coordination.isMember() && !hasMetadata)
                 || nodeRegistry.isLeaving(peerDirectory.self().node())
                 || nowMillis - leaderSeenMillis >= LEADERLESS_MILLIS;
         if (isAlone && nowMillis - askedMillis >= RPC_TIMEOUT_MILLIS && asking.compareAndSet(false, true)) {
@@ -144,28 +147,23 @@ public final class MembershipMaintenance {
      */
     boolean askOtherNodes() {
         var self = node.identity().get();
-        boolean isLeaving = false;
-        for (var introduction : clusterBootstrap.introductions(self).values()) {
-            if (!introduction.clusterId().equals(self.clusterId())) {
-                continue;
-            }
-            for (var row : introduction.knownNodes()) {
-                if (row.isLeaving()
-                        && row.node().equals(self.node())
-                        && row.peer().equals(self.peer())) {
-                    isLeaving = true;
-                    if (row.standing() == Status.REMOVED) {
-                        node.onRemoved().run();
-                    }
-                }
-            }
-            boolean lacksRegistry = metadataCopy.isInUse()
-                    ? metadataCopy.recent() == null
-                    : !groups.get().getFirst().isOpen();
-            if (lacksRegistry && !introduction.knownNodes().isEmpty()) {
-                nodeRegistry.heard(introduction.knownNodes());
-            }
+        var answers = clusterBootstrap.introductions(self).values();
+        var reported = ClusterBootstrap.latestNodes(answers, self.clusterId());
+        // A spare may have opened its replica for a place that another node then took. No leader updates that replica.
+        boolean lacksRegistry = metadataCopy.isInUse()
+                ? metadataCopy.recent() == null
+                : groups.get().stream().limit(1).noneMatch(LocalGroup::isMember);
+        if (lacksRegistry && NodeRegistry.RECENCY.compare(reported, nodeRegistry.rows()) >= 0) {
+            nodeRegistry.heard(reported);
         }
-        return isLeaving;
+        var removals = answers.stream()
+                .filter(answer -> answer.clusterId().equals(self.clusterId()))
+                .flatMap(answer -> answer.knownNodes().stream())
+                .filter(row -> row.isLeaving() && greetings.isOwnOrPredecessor(row.peer()))
+                .toList();
+        if (removals.stream().anyMatch(row -> row.standing() == Status.REMOVED)) {
+            node.onRemoved().run();
+        }
+        return !removals.isEmpty();
     }
 }

@@ -6,6 +6,7 @@ import io.holdfast.raft.plan.LedGroup;
 import io.holdfast.raft.plan.MembershipAction.RemovePeer;
 import io.holdfast.raft.plan.MembershipAction.Transfer;
 import io.holdfast.raft.plan.MembershipView;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,13 @@ interface MembershipOperations {
 
     /** Reads the node registry linearizably, or throws. */
     RegistryView readRegistry();
+
+    /**
+     * Tests the links between this node and the peers, which may include its own, and blocks for up to a few seconds.
+     *
+     * @return whether a majority of them have been connected with it in both directions since this call began
+     */
+    boolean confirmMajority(List<String> peers);
 
     /**
      * Removes a member; returns once that is committed, or throws.

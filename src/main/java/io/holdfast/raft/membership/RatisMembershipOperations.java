@@ -37,6 +37,7 @@ record RatisMembershipOperations(
         FailureDetector failureDetector,
         LeaderHints leaderHints,
         LinkSurvey links,
+        GreetingExchange greetings,
         LeadershipTransfer leadershipTransfer)
         implements MembershipOperations {
 
@@ -81,6 +82,15 @@ record RatisMembershipOperations(
         // Ratis provides the voters, and is not called while the state is locked.
         return new RegistryView(
                 read.rows(), read.assignments(), read.topology(), nodeRegistry.currentVoters(), replicas);
+    }
+
+    @Override
+    public boolean confirmMajority(List<String> peers) {
+        boolean isConfirmed = greetings.confirmMajority(peers);
+        if (!isConfirmed) {
+            LOG.info("a removal waits until this node is connected in both directions with a majority of {}", peers);
+        }
+        return isConfirmed;
     }
 
     @Override

@@ -23,11 +23,17 @@ public final class Registrar {
     private final NodeRegistry nodeRegistry;
     private final FailureDetector failureDetector;
     private final UpgradeAgreement features;
+    private final GreetingExchange greetings;
 
-    Registrar(NodeRegistry nodeRegistry, FailureDetector failureDetector, UpgradeAgreement features) {
+    Registrar(
+            NodeRegistry nodeRegistry,
+            FailureDetector failureDetector,
+            UpgradeAgreement features,
+            GreetingExchange greetings) {
         this.nodeRegistry = nodeRegistry;
         this.failureDetector = failureDetector;
         this.features = features;
+        this.greetings = greetings;
     }
 
     /** Answers {@link PeerRequest.Register}. */
@@ -60,12 +66,24 @@ public final class Registrar {
             return new PeerResponse.Declined(refusal);
         }
         var known = nodeRegistry.row(newcomer.node());
+        if (known != null && known.standing() == NodeRecord.Status.REMOVED && !mayReturn(known, newcomer)) {
+            return new PeerResponse.Declined(known.node()
+                    + " was removed; it can rejoin only with an empty disk that was started after that was requested");
+        }
         if (known != null && isDuplicate(known, newcomer)) {
             return new PeerResponse.Declined(
                     known.node() + " is running at " + known.place().address()
                             + "; a second node with the same name is refused while the first is alive");
         }
         return isEnlisted(newcomer) ? null : submit(newcomer, newcomer);
+    }
+
+    /** A removal also applies to a new disk that was already waiting to join, as its greeting shows. */
+    private boolean mayReturn(NodeRecord removed, Enlist newcomer) {
+        var greeting = greetings.latestOf(newcomer.node());
+        return greeting != null
+                && greeting.peer().equals(newcomer.peer())
+                && !removed.peer().equals(greeting.predecessor());
     }
 
     /** Two data or edge nodes with one name would end each other's cache leases. */

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param process a random id of its process; null in the form that release 0.1.0-M5 reads, which ends before it
  * @param isProbe whether it only asks which process answers, and claims nothing
  * @param links its own report, and those that it relays
+ * @param predecessor the active peer of its name when this process began to join with an empty disk; null if none
  */
 public record GreetingMessage(
         String cluster,
@@ -27,12 +28,23 @@ public record GreetingMessage(
         List<String> knownAddresses,
         @Since(FeatureBound.LINK_REPORTS) @Nullable String process,
         @Since(FeatureBound.LINK_REPORTS) boolean isProbe,
-        @Since(FeatureBound.LINK_REPORTS) List<LinkReport> links) {
+        @Since(FeatureBound.LINK_REPORTS) List<LinkReport> links,
+        @Since(FeatureBound.LINK_REPORTS) @Nullable String predecessor) {
 
     /** This greeting in the form that release 0.1.0-M5 reads. */
     public GreetingMessage inEarlierForm() {
         return new GreetingMessage(
-                cluster, clusterId, restoredFrom, peer, address, leaderless, knownAddresses, null, false, List.of());
+                cluster,
+                clusterId,
+                restoredFrom,
+                peer,
+                address,
+                leaderless,
+                knownAddresses,
+                null,
+                false,
+                List.of(),
+                null);
     }
 
     /** Whether the sender reports that it leads the group. */

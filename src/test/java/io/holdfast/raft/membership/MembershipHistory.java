@@ -48,7 +48,7 @@ final class MembershipHistory {
 
     /** Returns the final state, or throws an {@link AssertionError} that starts with the violated property. */
     static MembershipModel run(long seed, PlantedMistake mistake) {
-        var history = new MembershipHistory(seed, mistake, false);
+        var history = new MembershipHistory(seed, mistake, mistake == PlantedMistake.LINKS_ARE_NOT_CONFIRMED);
         history.disturb(FAULTY_ROUNDS);
         history.recover();
         history.loseNode();

@@ -245,6 +245,19 @@ final class MembershipModel {
         return 2 * reached > members.size();
     }
 
+    /** Whether the node is connected in both directions with so many of these hosts that they form a majority. */
+    boolean isConnectedWithMajority(Host host, List<Host> candidates, int groupSize) {
+        return 2
+                        * candidates.stream()
+                                .filter(one -> links.areConnected(host, one))
+                                .count()
+                > groupSize;
+    }
+
+    List<Host> hostsOf(List<String> peers) {
+        return hosts.stream().filter(host -> peers.contains(host.peer)).toList();
+    }
+
     boolean canLead(Group group, Host host) {
         return group.mayLead(host) && reachesMajority(host, group.members);
     }

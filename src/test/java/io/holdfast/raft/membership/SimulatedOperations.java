@@ -120,6 +120,12 @@ final class SimulatedOperations implements MembershipOperations {
     }
 
     @Override
+    public boolean confirmMajority(List<String> peers) {
+        return mistake.skipsLinkConfirmation()
+                || model.isConnectedWithMajority(self, model.hostsOf(peers), peers.size());
+    }
+
+    @Override
     public void remove(int number, RemovePeer removal, BooleanSupplier isStillDue) {
         var group = model.group(number);
         if (model.isDisturbed()) {
@@ -138,6 +144,9 @@ final class SimulatedOperations implements MembershipOperations {
     private void checkRemoval(Group group, Host host) {
         model.require(host != self, "removal of the leader");
         model.require(model.reachesMajority(self, group.members), "removal without a majority");
+        model.require(
+                model.isConnectedWithMajority(self, group.members, group.members.size()),
+                "removal without a connected majority");
         if (model.isActive(host)) {
             var assigned = model.registry().assignedNodes(group.number);
             model.require(assigned != null && !assigned.contains(host.name), "removal of a member that should stay");
