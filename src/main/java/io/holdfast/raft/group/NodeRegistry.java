@@ -136,7 +136,7 @@ public final class NodeRegistry implements NodeRegions {
 
     private void adopt(Contents contents) {
         topology = contents.topology();
-        heard(contents.rows());
+        replaceRows(contents.rows());
         replicaAssignments = contents.assignments();
     }
 
@@ -187,8 +187,14 @@ public final class NodeRegistry implements NodeRegions {
         return number < 0 || !hasRegistry || view().isAssigned(number, node);
     }
 
-    /** Replaces the known nodes with those reported by another node or by this node's own replica. */
-    public void heard(List<NodeRecord> reported) {
+    /** Adopts the nodes that another node has reported, if they are more recent than the known ones. */
+    public synchronized void heard(List<NodeRecord> reported) {
+        if (RECENCY.compare(reported, rows) > 0) {
+            replaceRows(reported);
+        }
+    }
+
+    private synchronized void replaceRows(List<NodeRecord> reported) {
         for (var row : reported) {
             if (!isKnown(row)) {
                 LOG.info(

@@ -148,13 +148,12 @@ public final class MembershipMaintenance {
     boolean askOtherNodes() {
         var self = node.identity().get();
         var answers = clusterBootstrap.introductions(self).values();
-        var reported = ClusterBootstrap.latestNodes(answers, self.clusterId());
         // A spare may have opened its replica for a place that another node then took. No leader updates that replica.
         boolean lacksRegistry = metadataCopy.isInUse()
                 ? metadataCopy.recent() == null
                 : groups.get().stream().limit(1).noneMatch(LocalGroup::isMember);
-        if (lacksRegistry && NodeRegistry.RECENCY.compare(reported, nodeRegistry.rows()) >= 0) {
-            nodeRegistry.heard(reported);
+        if (lacksRegistry) {
+            nodeRegistry.heard(ClusterBootstrap.latestNodes(answers, self.clusterId()));
         }
         var removals = answers.stream()
                 .filter(answer -> answer.clusterId().equals(self.clusterId()))
