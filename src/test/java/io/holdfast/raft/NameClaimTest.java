@@ -73,6 +73,10 @@ class NameClaimTest {
     void runningCopyExitsWhenItsLinksAreRepaired() throws IOException {
         try (var cluster = LocalCluster.open(root, 3, 1).startAll();
                 var copies = beside(cluster)) {
+            // Entries that n3 acknowledges after it was copied would also make the copy exit, as an outdated disk.
+            cluster.awaitRegistered();
+            cluster.transferLeadership(LocalCluster.COORDINATION, "n1");
+            cluster.transferLeadership(0, "n1");
             moveWithACopy(cluster, copies);
             cluster.start("n3");
             cluster.awaitReady("n3");
