@@ -1,0 +1,68 @@
+package io.holdfast.diagnosis;
+
+import io.holdfast.process.Await;
+import io.holdfast.process.HttpApi;
+import io.holdfast.process.Reply;
+import java.time.Duration;
+import java.util.function.Predicate;
+
+/** Reads the diagnosis of one node over HTTP. A wait that times out fails with the last report. */
+public record DiagnosisProbe(HttpApi api, String node) {
+
+    public static final String PATH = "/api/v1/cluster/diagnosis";
+
+    /** The longest delay of a code, and enough time for a busy machine. */
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+
+    public DiagnosisReport report() {
+        return switch (fetch()) {
+            case DiagnosisReport report -> report;
+            case Object reply -> throw new AssertionError("no diagnosis from " + node + ": " + reply);
+        };
+    }
+
+    /** Waits for a finding with the full severity of its code; the subject is written as in {@code node n3}. */
+    public DiagnosisReport.Item awaitFinding(FindingCode code, String subject) {
+        return awaitReportWith(code, subject).find(code, subject).orElseThrow();
+    }
+
+    /** Like {@link #awaitFinding}, but returns the whole report. */
+    public DiagnosisReport awaitReportWith(FindingCode code, String subject) {
+        var severity = code.severity().word();
+        return await(
+                "%s %s (%s)".formatted(severity, code.word(), subject),
+                report -> report.find(code, subject)
+                        .filter(item -> item.severity().equals(severity))
+                        .isPresent());
+    }
+
+    /** Waits for a report without this code, to which every node has contributed. */
+    public DiagnosisReport awaitGone(FindingCode code) {
+        return await(
+                "a complete report without " + code.word(),
+                report -> report.missing().isEmpty() && report.findings(code).isEmpty());
+    }
+
+    /** Waits for a report without this finding, to which every node has contributed. */
+    public DiagnosisReport awaitGone(FindingCode code, String subject) {
+        return await(
+                "a complete report without %s (%s)".formatted(code.word(), subject),
+                report -> report.missing().isEmpty() && report.find(code, subject).isEmpty());
+    }
+
+    public DiagnosisReport await(String wanted, Predicate<DiagnosisReport> isWanted) {
+        return (DiagnosisReport) Await.until(
+                LIMIT,
+                wanted + " on " + node,
+                this::fetch,
+                seen -> seen instanceof DiagnosisReport report && isWanted.test(report));
+    }
+
+    /** Returns the report, or the reply that came instead. */
+    private Object fetch() {
+        var reply = api.get(node, PATH);
+        return reply instanceof Reply.Answered answered && answered.status() == 200
+                ? new DiagnosisReport(answered.body())
+                : reply;
+    }
+}
