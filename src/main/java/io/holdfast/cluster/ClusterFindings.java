@@ -47,6 +47,8 @@ public final class ClusterFindings {
             rules.nodes.forEach(rules::checkMembership);
             rules.checkMoves();
             rules.checkTolerance();
+        } else if (!view.clusterId().isEmpty()) {
+            rules.checkLeaderOfOthers();
         }
         return rules.findings;
     }
@@ -84,10 +86,30 @@ public final class ClusterFindings {
                                         view.node(),
                                         millis < 0 ? "since the latter started" : "for " + duration(millis)),
                         "Start %s, or repair its network; its log and exit code show why it stopped. ".formatted(name)
-                                + (groupsWithoutMajority.isEmpty()
+                                + (areAllGroupsLed()
                                         ? "If its disk is lost, start it with an empty data directory."
                                         : "Keep its data: it cannot rejoin with an empty disk without a majority."))
                 .withWeight(millis);
+    }
+
+    /** Running nodes are no proof of a majority, because some of them may have lost their own disks. */
+    private boolean areAllGroupsLed() {
+        return groupsWithoutMajority.isEmpty()
+                && !areAllOthersLeaderless()
+                && view.groups().stream().allMatch(ClusterFindings::hasLeader);
+    }
+
+    private static boolean hasLeader(RaftGroupView group) {
+        return group.leader() != null && !group.isCutOff();
+    }
+
+    /** Whether there are other nodes, and each has failed or reports that no leader of the voters reaches it. */
+    private boolean areAllOthersLeaderless() {
+        return nodes.size() > 1
+                && !view.leads()
+                && nodes.stream()
+                        .filter(node -> !isSelf(node) && node.state() != PeerState.FAILED)
+                        .allMatch(node -> node.leaderless().contains(CoordinationGroup.GROUP));
     }
 
     private boolean lacksMajority(String group) {
@@ -118,20 +140,30 @@ public final class ClusterFindings {
     }
 
     private void checkLeader(RaftGroupView group) {
-        var leader = group.leader();
-        boolean hasLeader = leader != null && !group.isCutOff();
         // Behind a blocked link, this node may just not hear the leader that the others follow.
         boolean hasBlockedLink = view.isBehindBlockedLink(view.node())
                 || nodes.stream()
                         .anyMatch(node -> isSelf(node) && !node.blocked().isEmpty());
-        if (!hasLeader && !hasBlockedLink && !groupsWithoutMajority.contains(group.group())) {
+        if (!hasLeader(group) && !hasBlockedLink && !groupsWithoutMajority.contains(group.group())) {
             findings.add(new Finding(
                     FindingCode.NO_LEADER,
                     FindingSubject.raftGroup(group.group()),
                     "%s knows no leader of %s, although a majority of its members is running."
                             .formatted(view.node(), group.group()),
-                    "An election takes a few seconds. If this lasts, read the logs of the members: look for a replica"
-                            + " that is out of service, a stalled disk, or elections that time out."));
+                    "An election takes a few seconds. If this lasts, start the members that are down, and read the logs"
+                            + " of the others: look for a replica that is out of service, a stalled disk, or elections"
+                            + " that time out."));
+        }
+    }
+
+    private void checkLeaderOfOthers() {
+        if (areAllOthersLeaderless()) {
+            findings.add(new Finding(
+                    FindingCode.NO_LEADER,
+                    FindingSubject.raftGroup(CoordinationGroup.GROUP),
+                    "%s reaches no node that knows a leader of %s.".formatted(view.node(), CoordinationGroup.GROUP),
+                    "Start the nodes that are down, with their data, and repair the network. The diagnosis of a voter"
+                            + " has more details."));
         }
     }
 
@@ -145,9 +177,8 @@ public final class ClusterFindings {
                         node.withAspect(group),
                         "The replica of %s on %s is %s, and out of service."
                                 .formatted(group, report.node(), replica.verdict()),
-                        "The node rebuilds it, unless holdfast.verify.on-divergence is report or its log says"
-                                + " \"postponing the rebuild\". In those cases, stop the node, move the contents of its"
-                                + " data directory elsewhere, and start it while the others have a majority."));
+                        "The node rebuilds it. If its holdfast.verify.on-divergence is report, restart it with rebuild."
+                                + " Otherwise its log has the obstacle after \"postponing the rebuild\"."));
             } else if (replica.verdict() == ReplicaVerdict.DISPUTED) {
                 findings.add(new Finding(
                                 FindingCode.REPLICA_DISPUTED,

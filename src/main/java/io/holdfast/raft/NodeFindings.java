@@ -119,7 +119,7 @@ final class NodeFindings implements FindingSource {
                         FindingSubject.node(node),
                         "%s has yet to apply %d entries of %s, so its reads wait or time out."
                                 .formatted(node, group.lag(), group.group()),
-                        "Check its CPU and disk, and give it a machine as fast as those of the others."));
+                        "Check its CPU, disk and network, and give it a machine as fast as those of the others."));
     }
 
     static List<Finding> ofLoad(NodeLoad load, Duration threshold) {
