@@ -1,8 +1,11 @@
 package io.holdfast.diagnosis;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.holdfast.process.Await;
 import io.holdfast.process.HttpApi;
 import io.holdfast.process.Reply;
+import io.holdfast.testing.SpeedBound;
 import java.time.Duration;
 import java.util.function.Predicate;
 
@@ -12,13 +15,23 @@ public record DiagnosisProbe(HttpApi api, String node) {
     public static final String PATH = "/api/v1/cluster/diagnosis";
 
     /** The longest delay of a code, and enough time for a busy machine. */
-    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final Duration LIMIT = Duration.ofMinutes(3);
+
+    private static final Duration RESPONSE_MAX = Duration.ofSeconds(2);
 
     public DiagnosisReport report() {
         return switch (fetch()) {
             case DiagnosisReport report -> report;
             case Object reply -> throw new AssertionError("no diagnosis from " + node + ": " + reply);
         };
+    }
+
+    /** Like {@link #report}, and checks the time that the response takes. */
+    public DiagnosisReport timedReport(String situation) {
+        long begun = System.nanoTime();
+        var report = report();
+        new SpeedBound("diagnosis " + situation, RESPONSE_MAX).check(Duration.ofNanos(System.nanoTime() - begun));
+        return report;
     }
 
     /** Waits for a finding with the full severity of its code; the subject is written as in {@code node n3}. */
@@ -36,6 +49,24 @@ public record DiagnosisProbe(HttpApi api, String node) {
                         .isPresent());
     }
 
+    /** Like {@link #awaitFinding}, for a subject that the test cannot predict. */
+    public DiagnosisReport.Item awaitAny(FindingCode code) {
+        var seen = await(code.word(), report -> !report.findings(code).isEmpty());
+        return awaitFinding(code, seen.findings(code).getFirst().subject());
+    }
+
+    /** Waits for a report without {@linkplain DiagnosisReport.Item#isProblem problems}. */
+    public DiagnosisReport awaitHealthy() {
+        var healthy = await(
+                "a report without problems",
+                report -> report.findings().stream().noneMatch(DiagnosisReport.Item::isProblem));
+        assertThat(healthy.missing()).as("%s", healthy).isEmpty();
+        if (healthy.findings().stream().allMatch(item -> item.severity().equals("note"))) {
+            assertThat(healthy.status()).isEqualTo("ok");
+        }
+        return healthy;
+    }
+
     /** Waits for a report without this code, to which every node has contributed. */
     public DiagnosisReport awaitGone(FindingCode code) {
         return await(
@@ -47,7 +78,8 @@ public record DiagnosisProbe(HttpApi api, String node) {
     public DiagnosisReport awaitGone(FindingCode code, String subject) {
         return await(
                 "a complete report without %s (%s)".formatted(code.word(), subject),
-                report -> report.missing().isEmpty() && report.find(code, subject).isEmpty());
+                report ->
+                        report.missing().isEmpty() && report.find(code, subject).isEmpty());
     }
 
     public DiagnosisReport await(String wanted, Predicate<DiagnosisReport> isWanted) {

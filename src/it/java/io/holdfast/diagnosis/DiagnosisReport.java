@@ -2,6 +2,7 @@ package io.holdfast.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -9,6 +10,9 @@ import tools.jackson.databind.JsonNode;
 
 /** One response of {@code GET /api/v1/cluster/diagnosis}. */
 public record DiagnosisReport(JsonNode json) {
+
+    /** A little more than the free share below which a disk is low, because nodes keep a reserve. */
+    private static final double LOW_DISK_SHARE = 0.22;
 
     /** One finding of a report. */
     public record Item(JsonNode json) {
@@ -41,6 +45,14 @@ public record DiagnosisReport(JsonNode json) {
 
         public boolean is(FindingCode code) {
             return code().equals(code.word());
+        }
+
+        /** Whether this is neither a note, nor true of the disk on which the tests run. */
+        public boolean isProblem() {
+            var disk = new File(".");
+            boolean isDiskLow = disk.getUsableSpace() < disk.getTotalSpace() * LOW_DISK_SHARE;
+            return !severity().equals("note")
+                    && !(isDiskLow && (is(FindingCode.DISK_LOW) || is(FindingCode.DISK_FULL)));
         }
 
         @Override

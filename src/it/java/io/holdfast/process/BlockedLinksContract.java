@@ -1,9 +1,14 @@
 package io.holdfast.process;
 
+import static io.holdfast.diagnosis.FindingCode.LINK_BLOCKED;
+import static io.holdfast.diagnosis.FindingCode.NODE_DOWN;
+import static io.holdfast.diagnosis.FindingCode.NODE_NOT_FOLLOWING;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.diagnosis.DiagnosisProbe;
+import io.holdfast.diagnosis.FindingScenario;
 import io.holdfast.process.Firewall.Policy;
 import io.holdfast.process.Reply.Answered;
 import io.holdfast.testing.SpeedBound;
@@ -127,6 +132,7 @@ abstract class BlockedLinksContract {
 
     @ParameterizedTest(name = "{0}, {1}")
     @MethodSource("faults")
+    @FindingScenario(LINK_BLOCKED)
     void readyNodesServeEverythingWhileTheFaultLasts(LinkPattern pattern, Policy policy) {
         awaitHealthAndAssignParts(pattern.hasHub());
         var links = pattern.links(nodes);
@@ -148,6 +154,20 @@ abstract class BlockedLinksContract {
             assertThat(deviations(pattern)).isEmpty();
         }
         assertLockIsHeld();
+        if (pattern.hasHub()) {
+            assertReportedUntilUnblocked(links);
+        }
+    }
+
+    private void assertReportedUntilUnblocked(List<Link> links) {
+        var diagnosis = new DiagnosisProbe(http, nodes.get(1));
+        for (var link : links) {
+            diagnosis.awaitReportWith(LINK_BLOCKED, "node " + link.from()).assertWithout(NODE_NOT_FOLLOWING);
+        }
+        diagnosis.await(
+                "no node to count as down", report -> report.findings(NODE_DOWN).isEmpty());
+        firewall.unblockAll();
+        diagnosis.awaitGone(LINK_BLOCKED);
     }
 
     /** An overloaded machine causes elections too, so only a timed run limits their total. */

@@ -1,12 +1,21 @@
 package io.holdfast.process;
 
+import static io.holdfast.diagnosis.FindingCode.DIAGNOSIS_INCOMPLETE;
+import static io.holdfast.diagnosis.FindingCode.DISK_FULL;
+import static io.holdfast.diagnosis.FindingCode.DISK_LOW;
+import static io.holdfast.diagnosis.FindingCode.MAJORITY_LOST;
+import static io.holdfast.diagnosis.FindingCode.NODE_DOWN;
+import static io.holdfast.diagnosis.FindingCode.NODE_NOT_FOLLOWING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.diagnosis.DiagnosisProbe;
+import io.holdfast.diagnosis.FindingScenario;
 import io.holdfast.fixture.Lane;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Random;
@@ -84,7 +93,10 @@ class DiskFullIT {
     }
 
     @Test
+    @FindingScenario({DISK_LOW, DISK_FULL, NODE_DOWN})
     void clusterStaysAvailableAndLosesNothingWhenOneDiskFills() throws IOException, InterruptedException {
+        var diagnosis = new DiagnosisProbe(http, "n1");
+        assertLackOfSpaceIsReported(diagnosis);
         var jobs = new QueueJobs(http, QUEUE);
         jobs.define(3);
         var sent = new ArrayList<String>();
@@ -95,11 +107,15 @@ class DiskFullIT {
         assertThat(cluster.exitCode("n3")).hasValue(EXIT_DATA_REFUSED);
         assertThat(cluster.logs("n3")).containsAnyOf(" is full: ", "No space left on device");
         sent.addAll(jobs.send(2, BATCH, PADDING));
+        var report = diagnosis.awaitReportWith(NODE_DOWN, "node n3").assertWithout(MAJORITY_LOST, NODE_NOT_FOLLOWING);
+        assertThat(report.missing()).contains("n3");
+        assertThat(report.find(DIAGNOSIS_INCOMPLETE, "node n3")).isEmpty();
 
         assertThat(run("mount", "-o", "remount,size=" + LARGE, disk.toString())).isTrue();
         cluster.start("n3");
         cluster.awaitReady("n3", TIMEOUT);
         sent.addAll(jobs.send("n3", 2, BATCH, PADDING));
+        diagnosis.awaitGone(NODE_DOWN);
 
         assertThat(takeDiskAway()).isTrue();
         cluster.wipe("n3");
@@ -112,5 +128,25 @@ class DiskFullIT {
 
         assertThat(jobs.receive(Integer.MAX_VALUE).stream().sorted().toList())
                 .isEqualTo(sent.stream().sorted().toList());
+    }
+
+    /** The reserve of the small disk is 16 MB, and the disk is low below 33 MB. */
+    private void assertLackOfSpaceIsReported(DiagnosisProbe diagnosis) throws IOException {
+        var unrelated = disk.resolve("unrelated");
+        fill(unrelated, 25);
+        diagnosis.awaitFinding(DISK_LOW, "node n3");
+
+        fill(unrelated, 12);
+        assertThat(diagnosis.awaitReportWith(DISK_FULL, "node n3").find(DISK_LOW, "node n3"))
+                .isEmpty();
+
+        Files.delete(unrelated);
+        diagnosis.awaitGone(DISK_FULL, "node n3");
+        diagnosis.awaitGone(DISK_LOW, "node n3");
+    }
+
+    private void fill(Path file, long freeMegabytes) throws IOException {
+        var bytes = new byte[(int) (disk.toFile().getUsableSpace() - (freeMegabytes << 20))];
+        Files.write(file, bytes, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 }

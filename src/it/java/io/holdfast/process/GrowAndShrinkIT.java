@@ -1,7 +1,11 @@
 package io.holdfast.process;
 
+import static io.holdfast.diagnosis.FindingCode.NODE_NOT_MEMBER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.diagnosis.DiagnosisProbe;
+import io.holdfast.diagnosis.DiagnosisReport;
+import io.holdfast.diagnosis.FindingScenario;
 import io.holdfast.fixture.Lane;
 import io.holdfast.process.Reply.Answered;
 import java.time.Duration;
@@ -49,6 +53,7 @@ class GrowAndShrinkIT {
     private HttpApi http;
 
     @Test
+    @FindingScenario(NODE_NOT_MEMBER)
     void aClusterGrowsFromThreeToFiveAndShrinksAgainUnderLoad() {
         cluster = failureArtifacts.of(ProcessCluster.open(plan("grow-and-shrink")));
         try (var api = new HttpApi(cluster::url, Duration.ofSeconds(5))) {
@@ -73,6 +78,7 @@ class GrowAndShrinkIT {
                         (System.nanoTime() - begun) / 1_000_000, clients.count(), gaps);
 
                 killTheNewcomer("n4");
+                new DiagnosisProbe(http, "n4").awaitGone(NODE_NOT_MEMBER);
                 clients.awaitService();
                 killTheLeaderWhileJoining(leader, clients);
                 awaitEven();
@@ -187,6 +193,14 @@ class GrowAndShrinkIT {
                 node + " to report its removal",
                 () -> cluster.logs(node),
                 log -> log.contains("was removed from the cluster"));
+        new DiagnosisProbe(http, node)
+                .await(
+                        "its removal to be the only problem",
+                        report -> report.findings().stream()
+                                .filter(DiagnosisReport.Item::isProblem)
+                                .map(item -> item.severity() + ' ' + item.code() + ' ' + item.subject())
+                                .toList()
+                                .equals(List.of("warning node-not-member node " + node)));
         assertThat(cluster.isRunning(node)).isTrue();
         cluster.stop(node);
     }

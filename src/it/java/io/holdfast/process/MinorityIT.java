@@ -1,8 +1,14 @@
 package io.holdfast.process;
 
+import static io.holdfast.diagnosis.FindingCode.DIAGNOSIS_INCOMPLETE;
+import static io.holdfast.diagnosis.FindingCode.MAJORITY_LOST;
+import static io.holdfast.diagnosis.FindingCode.NODE_NOT_FOLLOWING;
+import static io.holdfast.diagnosis.FindingCode.NO_LEADER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.diagnosis.DiagnosisProbe;
+import io.holdfast.diagnosis.FindingScenario;
 import io.holdfast.linearizability.HoldMode;
 import io.holdfast.process.LockAnswer.Unavailable;
 import io.holdfast.process.LockAnswer.Unknown;
@@ -72,18 +78,26 @@ class MinorityIT {
 
     /** The node redirects clients to the leader until it notices that it has lost contact. */
     @Test
+    @FindingScenario(MAJORITY_LOST)
     void isolatedFollowerReportsNoLeader() {
         var follower = cluster.namesWithout(cluster.awaitLeader()).getFirst();
+        var diagnosis = new DiagnosisProbe(http, follower);
 
         assertTellsNothingUntilHealed("follower", follower, () -> {
             cluster.isolate(follower);
+            assertDiagnosisLacksThePeers(diagnosis, "as the peers become unreachable");
             Await.until(
                     OUTCOME_TIMEOUT,
                     follower + " to notice",
                     () -> cluster.view(follower).leader(),
                     String::isEmpty);
             assertChangesNothing(follower, "follower-later");
+            diagnosis
+                    .awaitReportWith(MAJORITY_LOST, "cluster")
+                    .assertWithout(NO_LEADER, NODE_NOT_FOLLOWING, DIAGNOSIS_INCOMPLETE);
+            assertDiagnosisLacksThePeers(diagnosis, "without a majority");
         });
+        diagnosis.awaitGone(MAJORITY_LOST);
     }
 
     @Test
@@ -92,6 +106,12 @@ class MinorityIT {
 
         assertTellsNothingUntilHealed(
                 "mute", follower, () -> cluster.namesWithout(follower).forEach(peer -> cluster.mute(follower, peer)));
+    }
+
+    private static void assertDiagnosisLacksThePeers(DiagnosisProbe diagnosis, String situation) {
+        var report = timed(ANSWER_TIMEOUT, () -> diagnosis.timedReport(situation));
+        assertThat(report.missing()).isEqualTo(cluster.namesWithout(diagnosis.node()));
+        assertThat(report.status()).isNotEqualTo("ok");
     }
 
     private static void assertChangesNothing(String node, String lock) {

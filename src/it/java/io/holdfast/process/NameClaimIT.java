@@ -1,8 +1,11 @@
 package io.holdfast.process;
 
+import static io.holdfast.diagnosis.FindingCode.NODE_DUPLICATED;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.diagnosis.DiagnosisProbe;
+import io.holdfast.diagnosis.FindingScenario;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -91,6 +94,7 @@ class NameClaimIT {
     /** The second claimant has the address that the member lists name. Runs last, because the node stays moved. */
     @Test
     @Order(Integer.MAX_VALUE)
+    @FindingScenario(NODE_DUPLICATED)
     void oldMachineOfAMovedNodeExits() throws IOException {
         var node = Role.FOLLOWER.node();
         var others = cluster.namesWithout(node);
@@ -111,6 +115,14 @@ class NameClaimIT {
 
             cluster.start(node);
 
+            // Other tests have caused the same finding with other addresses.
+            var diagnosis = new DiagnosisProbe(api.once(), others.getFirst());
+            diagnosis.await(
+                    "the old machine to be reported",
+                    report -> report.findings(NODE_DUPLICATED).stream()
+                            .anyMatch(item -> item.subject().equals("node " + node)
+                                    && item.severity().equals("critical")
+                                    && item.summary().contains("process at " + cluster.peerAddress(node))));
             cluster.awaitExit(node, TIMEOUT);
             new Claimant(cluster.node(node)).assertRefused();
             others.forEach(other -> assertThat(identitiesAt(other)).isEqualTo(afterMove));
@@ -123,6 +135,7 @@ class NameClaimIT {
                             Map.of(),
                             UUID.randomUUID().toString()),
                     ServiceProbe::isSuccess);
+            diagnosis.awaitGone(NODE_DUPLICATED);
         }
     }
 

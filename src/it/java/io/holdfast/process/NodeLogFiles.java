@@ -1,5 +1,7 @@
 package io.holdfast.process;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -13,7 +15,9 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.zip.CRC32C;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /**
  * Reads and corrupts the coordination group's files of a stopped node, without using production code. A segment is a
@@ -130,6 +134,33 @@ public final class NodeLogFiles {
      * This simulates memory corruption before the write. Returns the number of changed records.
      */
     public static int alter(ProcessCluster cluster, String node, String text, String replacement) {
+        return alter(cluster, node, text, record -> record.replace(text, replacement));
+    }
+
+    /** Like {@link #alter}, but also recomputes the proposer's checksum, so that only a comparison reveals the change. */
+    static int alterUndetectably(ProcessCluster cluster, String node, String text, String replacement) {
+        return alter(cluster, node, text, record -> withProposerChecksum(record.replace(text, replacement)));
+    }
+
+    /** That checksum is the lower half of the call id, whose highest bits keep the length of the record constant. */
+    private static String withProposerChecksum(String record) {
+        var bytes = new ByteArrayOutputStream();
+        try {
+            var entry = LogEntryProto.parseDelimitedFrom(
+                    new ByteArrayInputStream(record.getBytes(StandardCharsets.ISO_8859_1)))
+                    .toBuilder();
+            var content = entry.getStateMachineLogEntryBuilder();
+            var checksum = new CRC32C();
+            checksum.update(content.getLogData().toByteArray());
+            content.setCallId((content.getCallId() >>> Integer.SIZE << Integer.SIZE) | checksum.getValue());
+            entry.build().writeDelimitedTo(bytes);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toString(StandardCharsets.ISO_8859_1);
+    }
+
+    private static int alter(ProcessCluster cluster, String node, String text, UnaryOperator<String> change) {
         int altered = 0;
         for (var group : listed(raftDirectory(cluster, node), "*")) {
             for (var segment : listed(group.resolve("current"), "log_*")) {
@@ -137,7 +168,7 @@ public final class NodeLogFiles {
                 for (var span : records(segment)) {
                     var record = content.substring(span.start(), span.end() - CHECKSUM_BYTES);
                     if (record.contains(text)) {
-                        var bytes = record.replace(text, replacement).getBytes(StandardCharsets.ISO_8859_1);
+                        var bytes = change.apply(record).getBytes(StandardCharsets.ISO_8859_1);
                         var checksum = new CRC32C();
                         checksum.update(bytes);
                         write(

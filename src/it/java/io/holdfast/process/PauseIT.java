@@ -1,7 +1,11 @@
 package io.holdfast.process;
 
+import static io.holdfast.diagnosis.FindingCode.DIAGNOSIS_INCOMPLETE;
+import static io.holdfast.diagnosis.FindingCode.NODE_DOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.diagnosis.DiagnosisProbe;
+import io.holdfast.diagnosis.FindingScenario;
 import io.holdfast.fixture.Lane;
 import io.holdfast.process.Reply.Answered;
 import java.time.Duration;
@@ -75,6 +79,38 @@ class PauseIT {
     @Test
     void pausedLeaderExpiresNothingEarly() {
         assertNothingEndsEarly(cluster.awaitLeader(), cluster::resume);
+    }
+
+    @Test
+    @FindingScenario(DIAGNOSIS_INCOMPLETE)
+    void diagnosisDoesNotWaitForAFrozenNode() {
+        var leader = cluster.awaitLeader();
+        var frozen = cluster.namesWithout(leader).getFirst();
+        try (var patient = new HttpApi(cluster::url, Duration.ofSeconds(10))) {
+            var diagnosis = new DiagnosisProbe(patient, leader);
+
+            // On a busy machine, the node may count as down before the first report is complete.
+            var first = Await.until(
+                    TIMEOUT,
+                    "a report before " + frozen + " counts as down",
+                    () -> {
+                        cluster.resume(frozen);
+                        diagnosis.awaitGone(NODE_DOWN);
+                        cluster.pause(frozen);
+                        return diagnosis.timedReport("with a frozen peer");
+                    },
+                    report ->
+                            report.find(DIAGNOSIS_INCOMPLETE, "node " + frozen).isPresent());
+
+            assertThat(first.missing()).contains(frozen);
+            assertThat(first.status()).isNotEqualTo("ok");
+            assertThat(diagnosis
+                            .awaitReportWith(NODE_DOWN, "node " + frozen)
+                            .find(DIAGNOSIS_INCOMPLETE, "node " + frozen))
+                    .isEmpty();
+            cluster.resume(frozen);
+            diagnosis.awaitGone(DIAGNOSIS_INCOMPLETE);
+        }
     }
 
     @Test

@@ -35,6 +35,7 @@ class RollingRestartIT {
     @Test
     void rollingRestartUnderLoadBarelyAffectsClients() {
         try (var stalls = new Stalls();
+                var critical = new CriticalFindings(cluster);
                 var load = new MixedLoad(cluster.names(), cluster::url, "roll-" + System.nanoTime(), CLIENTS)) {
             load.awaitWrites(WRITES_BETWEEN, TRAFFIC_TIMEOUT);
             long from = System.nanoTime();
@@ -65,6 +66,7 @@ class RollingRestartIT {
             Stalls.assertOrSkip(stalls.worst(whole), () -> {
                 assertThat(failures).isLessThanOrEqualTo(failuresMax);
                 assertThat(leaseWaits).hasValue(0);
+                critical.assertNone();
             });
         }
     }

@@ -1,10 +1,14 @@
 package io.holdfast.process;
 
+import static io.holdfast.diagnosis.FindingCode.DIAGNOSIS_INCOMPLETE;
+import static io.holdfast.diagnosis.FindingCode.UPGRADE_UNFINISHED;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.core.FeatureBound;
+import io.holdfast.diagnosis.DiagnosisProbe;
+import io.holdfast.diagnosis.FindingScenario;
 import io.holdfast.fixture.Lane;
 import io.holdfast.testing.SpeedBound;
 import java.nio.file.Files;
@@ -34,6 +38,9 @@ class RollingUpgradeIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final SpeedBound GAP = new SpeedBound("longest gap in a rolling upgrade", Duration.ofSeconds(5));
 
+    /** A node that stalls for this long may appear to be down while another one restarts. */
+    private static final Duration SILENCE = Duration.ofSeconds(2);
+
     /** A lock name that requires feature level 2. It must remain valid while the nodes run different versions. */
     private static final String NEW_NAME = "/locks/" + HttpApi.encoded("orders/42");
 
@@ -41,6 +48,7 @@ class RollingUpgradeIT {
     static final FailureArtifacts ARTIFACTS = new FailureArtifacts();
 
     @Test
+    @FindingScenario(UPGRADE_UNFINISHED)
     void nothingIsLostOrRefusedAndTheReplicasMatchAfterEachStep() {
         assumeTrue(
                 Files.exists(RELEASED_JAR) || "required".equals(System.getProperty("holdfast.upgrade")),
@@ -51,6 +59,8 @@ class RollingUpgradeIT {
                 .with("holdfast.data-groups", 2);
         var cluster = ARTIFACTS.of(ProcessCluster.open(plan));
         try (var api = new RetryingClient(cluster);
+                var stalls = new Stalls();
+                var critical = new CriticalFindings(cluster);
                 var load = new MixedLoad(cluster.names(), cluster::url, "upgrade", CLIENTS)) {
             load.awaitWritesThroughAllNodes(WRITES_BETWEEN, TIMEOUT);
             long from = System.nanoTime();
@@ -65,6 +75,7 @@ class RollingUpgradeIT {
                 assertNewNamesAreAccepted(cluster, api, node);
                 useDeliveryLimits(cluster, api, node);
                 assertFullChecksMatch(api, node);
+                assertOldNodesAreReported(cluster, api, node);
             }
             var gap = load.longestGap(from, System.nanoTime()).length();
             load.conclude();
@@ -81,7 +92,22 @@ class RollingUpgradeIT {
             assertThat(api.get("n2", "/queues/limited-n1-n1/groups?paused=true").findValuesAsString("group"))
                     .containsExactly("a");
             api.awaitMatching("n1");
+            new DiagnosisProbe(api.once(), "n1").awaitGone(UPGRADE_UNFINISHED);
+            Stalls.assertOrSkip(stalls.worst(new ServiceGap(from, System.nanoTime())), SILENCE, critical::assertNone);
         }
+    }
+
+    /** The nodes are upgraded in the order of their names. */
+    private static void assertOldNodesAreReported(ProcessCluster cluster, RetryingClient api, String upgraded) {
+        var old = cluster.names().stream()
+                .filter(node -> node.compareTo(upgraded) > 0)
+                .toList();
+        if (old.isEmpty()) {
+            return;
+        }
+        var report = new DiagnosisProbe(api.once(), upgraded).awaitReportWith(UPGRADE_UNFINISHED, "cluster");
+        assertThat(report.assertWithout(DIAGNOSIS_INCOMPLETE).missing()).containsAll(old);
+        old.forEach(node -> assertThat(cluster.logs(node).lines()).noneMatch(line -> line.contains(" ERROR ")));
     }
 
     /** The rules for these requests depend on the feature level, and their results pass between the versions. */

@@ -1,7 +1,12 @@
 package io.holdfast.process;
 
+import static io.holdfast.diagnosis.FindingCode.NODE_DOWN;
+import static io.holdfast.diagnosis.FindingCode.NODE_NOT_FOLLOWING;
+import static io.holdfast.diagnosis.FindingCode.NO_LEADER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.diagnosis.DiagnosisProbe;
+import io.holdfast.diagnosis.FindingScenario;
 import io.holdfast.fixture.Lane;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -248,6 +253,7 @@ class StorageDamageIT {
      * follower restarts with an empty disk. If it voted, it would elect the outdated follower.
      */
     @Test
+    @FindingScenario(NO_LEADER)
     void wipedNodeDoesNotElectACandidateThatLacksCommittedEntries() {
         var leader = cluster.awaitLeader();
         follower = cluster.namesWithout(leader).getFirst();
@@ -262,8 +268,15 @@ class StorageDamageIT {
 
         Await.until(START_TIMEOUT, "both nodes to respond", cluster::views, views -> views.size() == 2);
         assertNoLeaderFor(LEADERLESS);
+        var diagnosis = new DiagnosisProbe(http, ignorant);
+        var report = diagnosis.awaitReportWith(NO_LEADER, "raft-group coordination");
+        report.assertWithout(NODE_NOT_FOLLOWING);
+        // Only the disk of the former leader has the last grants.
+        assertThat(report.find(NODE_DOWN, "node " + leader).orElseThrow().remedy())
+                .contains("Keep its data");
         cluster.start(leader);
         cluster.awaitReady();
+        diagnosis.awaitGone(NO_LEADER);
 
         cluster.names().forEach(heldLocks::assertAllReportedBy);
         assertThat(cluster.view(follower).peer()).startsWith(follower + ".");
