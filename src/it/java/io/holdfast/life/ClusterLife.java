@@ -43,14 +43,13 @@ final class ClusterLife implements AutoCloseable {
     private static final String SCHEDULED_QUEUE = Deployment.queueIn(Deployment.DATA_GROUPS.getLast(), "ticks");
     private static final ClusterReport NO_REPORT = new ClusterReport(MissingNode.getInstance());
     private static final Pattern REFUSAL = Pattern.compile("verdict=(DIVERGED|DISPUTED)|waits for .* before it votes");
-    private static final Pattern DELETE_ADVICE =
-            Pattern.compile("WRONG (\\w+) .* delete (quarantine/\\S+) in its data directory");
 
     private final Path directory;
     private final boolean releaseOnly;
     private final boolean hasRelays;
     private final ClusterModel model = new ClusterModel();
     private final Canaries canaries = new Canaries();
+    private final DiagnosisAudit diagnosis = new DiagnosisAudit(model);
     private final ExternalSystems external;
     private final Traffic traffic;
 
@@ -407,28 +406,6 @@ final class ClusterLife implements AutoCloseable {
         awaitMirror(ExternalSystems.PLAIN ? "off" : "keeping");
     }
 
-    /** Does what {@code doctor} advises, and what the log of a node advises that was removed while it was down. */
-    private void followAdvice() {
-        for (var node : model.intactNodes()) {
-            if (impaired.contains(node)
-                    && report.standing(node).equals("REMOVED")
-                    && deployment.processes.logs(node).contains("was removed")) {
-                deployment.replaceDisk(node);
-            }
-        }
-        if (report.needsOperator()) {
-            var advice = deployment.command("doctor").output();
-            DELETE_ADVICE
-                    .matcher(advice)
-                    .results()
-                    .forEach(match -> FileSystemUtils.deleteRecursively(deployment
-                            .processes
-                            .dataDirectory(match.group(1))
-                            .resolve(match.group(2))
-                            .toFile()));
-        }
-    }
-
     // Checks
 
     /** Asserts that every group with an intact majority serves the applications, and that no node has wrong data. */
@@ -458,6 +435,9 @@ final class ClusterLife implements AutoCloseable {
         if (model.faults.isEmpty()) {
             canaries.forgetAltered();
         }
+        if (action.kind() == Kind.FOUND || action.kind() == Kind.HEAL) {
+            await("a diagnosis without findings", () -> diagnosis.falseAlarms(deployment), List::isEmpty);
+        }
         if (action.kind() == Kind.ADD || action.kind() == Kind.REMOVE) {
             connect();
         }
@@ -481,6 +461,9 @@ final class ClusterLife implements AutoCloseable {
         }
         if (model.storageNodes().size() > 1 && model.abandoned.isEmpty()) {
             deployment.command("verify").assertSuccess();
+        }
+        if (model.abandoned.isEmpty()) {
+            await("doctor to succeed", () -> deployment.command("doctor"), result -> result.exitCode() == 0);
         }
         passed = true;
         return sizes;
@@ -521,7 +504,9 @@ final class ClusterLife implements AutoCloseable {
                             .filter(node -> !deployment.isReady(node))
                             .forEach(node -> deviations.add(node + " is not ready"));
                     deviations.addAll(refresh().deviations(model, baseline));
-                    followAdvice();
+                    if (!deviations.isEmpty()) {
+                        diagnosis.applyRemedies(deployment, impaired);
+                    }
                     return deviations;
                 },
                 List::isEmpty);
@@ -559,6 +544,7 @@ final class ClusterLife implements AutoCloseable {
     private void monitor() {
         deployment.supervise(impaired);
         traffic.assertExclusion();
+        diagnosis.assertStallsAreExplained(deployment, traffic, report);
         impaired.stream()
                 .filter(deployment::isUp)
                 .forEach(node -> canaries.check(deployment, node, List.of(Deployment.COORDINATION)));

@@ -36,6 +36,7 @@ final class ClusterModel {
     boolean issuerStopped;
     boolean redisStopped;
     boolean idle;
+    boolean hasChangedMembers;
     private int namesUsed;
 
     void apply(Action action) {
@@ -44,8 +45,12 @@ final class ClusterModel {
             case SET -> settings.put(target, action.arguments().getLast());
             case FOUND, RESTORE ->
                 found(Integer.parseInt(target), action.arguments().contains("release"));
-            case ADD -> add(target, action.arguments().getLast(), false);
+            case ADD -> {
+                hasChangedMembers = true;
+                add(target, action.arguments().getLast(), false);
+            }
             case REMOVE -> {
+                hasChangedMembers = true;
                 members.remove(target);
                 abandoned.remove(target);
                 faults.remove(target);
@@ -99,6 +104,7 @@ final class ClusterModel {
         abandoned.clear();
         copiedDisks.clear();
         released.clear();
+        hasChangedMembers = false;
         namesUsed = 0;
         while (namesUsed < nodes) {
             add(nextName(), "auto", true);

@@ -49,7 +49,7 @@ record ClusterReport(JsonNode json) {
         return groups.contains(Deployment.COORDINATION) ? groups : List.of();
     }
 
-    boolean needsOperator() {
+    private boolean needsOperator() {
         return !json.path("quarantined").isEmpty()
                 || json.findValuesAsString("verdict").contains("DISPUTED");
     }

@@ -87,7 +87,20 @@ final class Traffic implements AutoCloseable {
         return workers.stream()
                 .filter(worker -> groups.containsAll(worker.groups) && (includingTokens || !worker.usesToken))
                 .filter(worker -> worker.servedNanos - sinceNanos < 0)
-                .map(worker -> worker.name + (worker.usesToken ? " with a token: " : " with a key: ") + worker.failure)
+                .map(worker -> worker.description() + ": " + worker.failure)
+                .toList();
+    }
+
+    /** An operation that is being attempted without success. */
+    record Stall(String operation, List<String> groups, long sinceNanos, String failure) {}
+
+    /** The operations that have not succeeded for this long, although the applications are running. */
+    List<Stall> stalls(Duration least) {
+        long now = System.nanoTime();
+        return workers.stream()
+                .filter(_ -> !paused && !closed)
+                .map(worker -> new Stall(worker.description(), worker.groups, worker.progressNanos, worker.failure))
+                .filter(stall -> now - stall.sinceNanos() >= least.toNanos())
                 .toList();
     }
 
@@ -164,6 +177,9 @@ final class Traffic implements AutoCloseable {
         private volatile long servedNanos = System.nanoTime();
         private volatile String failure = "no response";
 
+        /** When the operation last succeeded or was paused. */
+        private volatile long progressNanos = System.nanoTime();
+
         Worker(String name, List<String> groups, boolean usesToken, Round round) {
             this.name = name;
             this.groups = groups;
@@ -171,9 +187,15 @@ final class Traffic implements AutoCloseable {
             this.round = round;
         }
 
+        private String description() {
+            return name + (usesToken ? " with a token" : " with a key");
+        }
+
         private void repeat() {
             while (!closed) {
-                if (!paused) {
+                if (paused) {
+                    progressNanos = System.nanoTime();
+                } else {
                     attempt();
                 }
                 LockSupport.parkNanos(INTERVAL.toNanos());
@@ -184,7 +206,8 @@ final class Traffic implements AutoCloseable {
             long begun = System.nanoTime();
             try {
                 round.run();
-                successNanos.add(System.nanoTime());
+                progressNanos = System.nanoTime();
+                successNanos.add(progressNanos);
                 servedNanos = begun;
             } catch (RuntimeException | InterruptedException | TimeoutException e) {
                 failure = e.toString();
