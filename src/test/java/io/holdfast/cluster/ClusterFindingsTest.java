@@ -65,6 +65,13 @@ class ClusterFindingsTest {
         assertThat(findings).noneMatch(finding -> finding.remedy().contains("start it with an empty"));
     }
 
+    /** The running nodes may include one that has lost its disk, and does not vote. */
+    @Test
+    void emptyDiskIsAdvisedOnlyWhileEveryGroupHasALeader() {
+        assertThat(findings("n2", withFailed("n3")).getFirst().remedy()).contains("start it with an empty");
+        assertThat(findings(null, withFailed("n3")).getFirst().remedy()).contains("Keep its data");
+    }
+
     @Test
     void groupWithAMajorityAndNoLeaderIsNamed() {
         assertThat(findings(null, withFailed())).extracting(Finding::code).containsOnly(NO_LEADER);
