@@ -3,24 +3,29 @@ package io.holdfast.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.annotation.Testable;
 
 class FindingScenariosTest {
 
+    /** The cluster tests and their base classes. A scenario in a trial does not count, because CI does not run it. */
+    private static final Pattern RUN_BY_CI = Pattern.compile(".*(IT|Contract)\\.class");
+
     @Test
     void everyCodeHasAScenario() {
         var uncovered = EnumSet.allOf(FindingCode.class);
-        new ClassFileImporter()
-                .withImportOption(new ImportOption.OnlyIncludeTests()).importPackages("io.holdfast").stream()
-                        .flatMap(type -> type.getMethods().stream())
-                        .filter(method -> method.isAnnotatedWith(FindingScenario.class))
-                        .filter(method -> method.isMetaAnnotatedWith(Testable.class))
-                        .map(method -> method.getAnnotationOfType(FindingScenario.class))
-                        .forEach(scenario -> uncovered.removeAll(List.of(scenario.value())));
+        var classes = new ClassFileImporter()
+                .withImportOption(location -> location.matches(RUN_BY_CI))
+                .importPackages("io.holdfast");
+        classes.stream()
+                .flatMap(type -> type.getMethods().stream())
+                .filter(method -> method.isAnnotatedWith(FindingScenario.class))
+                .filter(method -> method.isMetaAnnotatedWith(Testable.class))
+                .map(method -> method.getAnnotationOfType(FindingScenario.class))
+                .forEach(scenario -> uncovered.removeAll(List.of(scenario.value())));
 
         assertThat(uncovered)
                 .as("the codes without a test method that is marked @FindingScenario")
