@@ -43,7 +43,8 @@ class PeerFindingsIT {
     static void open() {
         assumeTrue(Links.supported(), "single links cannot be controlled here");
         cluster = ARTIFACTS.of(ProcessCluster.open(ClusterPlan.of("peer-findings", 5)
-                .with("holdfast.data-groups", 0)
+                .with("holdfast.data-groups", 1)
+                .with("holdfast.data-replicas", 5)
                 .with("holdfast.diagnosis.event-window", "30s")));
         api = new RoleCluster(cluster, ClientAccess.OPEN);
     }
