@@ -1,6 +1,5 @@
 package io.holdfast.redis;
 
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
@@ -12,7 +11,7 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 
 /**
  * Runs commands on the shared connection to Redis, and replaces that connection when it is open but unusable. Lettuce
- * reconnects only after the connection has been closed.
+ * reconnects only after the connection has been closed. All users of that connection must share one instance.
  */
 public final class RedisCalls {
 
@@ -31,8 +30,8 @@ public final class RedisCalls {
 
     private final RedisConnectionFactory factory;
 
-    /** The number of replacements. Calls that fail together on one connection replace it once. */
-    private final AtomicLong generation = new AtomicLong();
+    /** The failure for which the connection was last replaced. Calls that fail together replace it once. */
+    private volatile @Nullable DataAccessException replacedFor;
 
     public RedisCalls(RedisConnectionFactory factory) {
         this.factory = factory;
@@ -40,17 +39,31 @@ public final class RedisCalls {
 
     /** Returns the result of the commands, or throws what they throw. */
     public <T extends @Nullable Object> T run(Function<RedisConnection, T> commands) {
-        long used = generation.get();
+        var before = replacedFor;
         try (var connection = factory.getConnection()) {
             return commands.apply(connection);
         } catch (DataAccessException e) {
-            if (needsNewConnection(e)
-                    && factory instanceof LettuceConnectionFactory connections
-                    && generation.compareAndSet(used, used + 1)) {
-                connections.resetConnection();
-            }
-            throw e;
+            throw afterFailure(e, before);
         }
+    }
+
+    /**
+     * Replaces the connection if necessary, and returns the failure to report. A replacement aborts the other calls on
+     * the connection. If it led to a replica, they report that, or Redis would seem to be unreachable.
+     *
+     * @param before the value of {@link #replacedFor} when the call began
+     */
+    private synchronized DataAccessException afterFailure(
+            DataAccessException failure, @Nullable DataAccessException before) {
+        var latest = replacedFor;
+        if (latest != null && !latest.equals(before)) {
+            return isFromReplica(latest) ? latest : failure;
+        }
+        if (needsNewConnection(failure) && factory instanceof LettuceConnectionFactory connections) {
+            connections.resetConnection();
+            replacedFor = failure;
+        }
+        return failure;
     }
 
     /**

@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.RedisSystemException;
 import org.springframework.data.redis.connection.RedisConnection;
-import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.ReturnType;
 import org.springframework.data.redis.core.ScanOptions;
 
@@ -122,8 +121,8 @@ final class RedisStore {
     private final CircuitBreaker breaker;
     private final WriteBackProperties properties;
 
-    RedisStore(RedisConnectionFactory factory, CircuitBreaker breaker, WriteBackProperties properties) {
-        this.calls = new RedisCalls(factory);
+    RedisStore(RedisCalls calls, CircuitBreaker breaker, WriteBackProperties properties) {
+        this.calls = calls;
         this.breaker = breaker;
         this.properties = properties;
     }

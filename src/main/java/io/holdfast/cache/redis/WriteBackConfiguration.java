@@ -10,6 +10,7 @@ import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.DataGroups;
 import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.diagnosis.FindingSource;
+import io.holdfast.redis.RedisCalls;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -22,7 +23,6 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty(name = "holdfast.cache.redis.enabled", havingValue = "true")
@@ -35,9 +35,8 @@ class WriteBackConfiguration {
     private static final int CALLS = 4;
 
     @Bean
-    RedisStore cacheRedisStore(
-            RedisConnectionFactory factory, CircuitBreakerRegistry breakers, WriteBackProperties properties) {
-        return new RedisStore(factory, breakers.circuitBreaker(BREAKER, breaker()), properties);
+    RedisStore cacheRedisStore(RedisCalls calls, CircuitBreakerRegistry breakers, WriteBackProperties properties) {
+        return new RedisStore(calls, breakers.circuitBreaker(BREAKER, breaker()), properties);
     }
 
     static CircuitBreakerConfig breaker() {

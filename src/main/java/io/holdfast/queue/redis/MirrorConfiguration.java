@@ -21,7 +21,6 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.data.redis.connection.RedisConnectionFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 @Configuration(proxyBeanMethods = false)
@@ -35,8 +34,7 @@ class MirrorConfiguration {
     private static final int CALLS = 4;
 
     @Bean
-    MirrorStore mirrorStore(
-            RedisConnectionFactory factory, CircuitBreakerRegistry breakers, MirrorProperties properties) {
+    MirrorStore mirrorStore(RedisCalls calls, CircuitBreakerRegistry breakers, MirrorProperties properties) {
         var config = CircuitBreakers.config()
                 // An open breaker would also stop the removals that free memory, and hide that Redis is a replica.
                 .ignoreException(failure -> MirrorStore.isOutOfMemory(failure) || RedisCalls.isFromReplica(failure))
@@ -45,7 +43,7 @@ class MirrorConfiguration {
                 .permittedNumberOfCallsInHalfOpenState(1)
                 .waitIntervalFunctionInOpenState(IntervalFunction.ofExponentialBackoff(RETRY_FIRST, 2, RETRY_LAST))
                 .build();
-        return new MirrorStore(factory, breakers.circuitBreaker(BREAKER, config), new MirrorKeys(properties.prefix()));
+        return new MirrorStore(calls, breakers.circuitBreaker(BREAKER, config), new MirrorKeys(properties.prefix()));
     }
 
     @Bean

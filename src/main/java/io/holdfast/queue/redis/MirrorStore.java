@@ -19,7 +19,6 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.data.domain.Range;
 import org.springframework.data.redis.connection.Limit;
 import org.springframework.data.redis.connection.RedisConnection;
-import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.ReturnType;
 import org.springframework.data.redis.core.ScanOptions;
 
@@ -130,8 +129,8 @@ final class MirrorStore {
     private final CircuitBreaker breaker;
     private final MirrorKeys keys;
 
-    MirrorStore(RedisConnectionFactory factory, CircuitBreaker breaker, MirrorKeys keys) {
-        this.calls = new RedisCalls(factory);
+    MirrorStore(RedisCalls calls, CircuitBreaker breaker, MirrorKeys keys) {
+        this.calls = calls;
         this.breaker = breaker;
         this.keys = keys;
     }

@@ -2,10 +2,12 @@ package io.holdfast.cache.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.holdfast.cache.access.BackingStore.Location;
 import io.holdfast.cache.access.BackingStore.Stored;
 import io.holdfast.cache.access.BackingStore.Unreachable;
+import io.holdfast.cache.redis.WriteBackFailure.Kind;
 import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.MovingAddress;
 import io.holdfast.testing.NeedsRedis;
@@ -15,6 +17,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -77,6 +83,31 @@ class FailoverTest {
 
             assertThat(lookUp(reader, leader)).isNotNull();
             assertThat(health(reader)).containsEntry("state", "reached").containsEntry("replica", false);
+        }
+    }
+
+    /** Each such failure replaces the connection, which the other lookups are using. */
+    @Test
+    void replicaIsStillReportedAfterManyConcurrentFailures() throws IOException {
+        try (var redis = new RedisServer(directory.resolve("former"));
+                var primary = new RedisServer(directory.resolve("primary"));
+                var fixture = new RedisCacheFixture(redis, "cluster", 1 << 30)) {
+            fixture.write("alice", "1");
+            fixture.writeBack();
+            redis.follow(primary);
+            Callable<Kind> lookup = () -> {
+                var failure = catchThrowable(() -> lookUp(fixture, fixture));
+                return WriteBackFailure.of((RuntimeException) failure.getCause().getCause())
+                        .kind();
+            };
+
+            try (var threads = Executors.newFixedThreadPool(8)) {
+                var lookups =
+                        Stream.generate(() -> threads.submit(lookup)).limit(100).toList();
+
+                assertThat(lookups).extracting(Future::get).containsOnly(Kind.REPLICA);
+            }
+            assertThat(health(fixture)).containsEntry("replica", true).containsEntry("breaker", "closed");
         }
     }
 

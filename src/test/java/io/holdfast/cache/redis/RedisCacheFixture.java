@@ -35,6 +35,7 @@ import io.holdfast.cache.catalog.CacheCatalogResult.Defined;
 import io.holdfast.cache.partition.CachePrimitive;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
+import io.holdfast.redis.RedisCalls;
 import io.holdfast.testing.RedisServer;
 import io.holdfast.testing.RedisUser;
 import io.holdfast.web.InMemoryCoordinationGroup;
@@ -87,7 +88,8 @@ final class RedisCacheFixture implements AutoCloseable {
         factory.afterPropertiesSet();
         factory.start();
         var properties = new WriteBackProperties(true, "holdfast", Duration.ofMillis(10), Duration.ofHours(1));
-        store = new RedisStore(factory, CircuitBreaker.of("cache", WriteBackConfiguration.breaker()), properties);
+        store = new RedisStore(
+                new RedisCalls(factory), CircuitBreaker.of("cache", WriteBackConfiguration.breaker()), properties);
         keys = store.keys(cluster);
         writeBack = new WriteBack(
                 consensus, groups, store, VictimSelection.BY_WRITE_ORDER, properties, new SimpleMeterRegistry());

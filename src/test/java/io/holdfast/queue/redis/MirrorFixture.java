@@ -27,6 +27,7 @@ import io.holdfast.queue.catalog.QueueCatalogCommand;
 import io.holdfast.queue.catalog.QueueCatalogCommand.Define;
 import io.holdfast.queue.catalog.QueueCatalogResult.Defined;
 import io.holdfast.queue.shard.QueuePrimitive;
+import io.holdfast.redis.RedisCalls;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.RedisServer;
 import io.holdfast.testing.RedisUser;
@@ -70,7 +71,8 @@ final class MirrorFixture implements AutoCloseable {
         var config = CircuitBreakerConfig.custom()
                 .waitDurationInOpenState(Duration.ofMillis(1))
                 .build();
-        store = new MirrorStore(factory, CircuitBreaker.of("mirror", config), new MirrorKeys("holdfast"));
+        store = new MirrorStore(
+                new RedisCalls(factory), CircuitBreaker.of("mirror", config), new MirrorKeys("holdfast"));
         InstantSource clock = () -> Instant.ofEpochMilli(nowMillis.get());
         var mirror = new QueueMirror(consensus, groups, store, JsonMapper.shared(), clock);
         worker = new MirrorWorker(

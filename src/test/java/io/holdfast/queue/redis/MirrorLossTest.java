@@ -9,6 +9,7 @@ import io.holdfast.core.Payload;
 import io.holdfast.queue.NewMessage;
 import io.holdfast.queue.QueueCommand.Cancel;
 import io.holdfast.queue.QueueSettings;
+import io.holdfast.redis.RedisCalls;
 import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.MovingAddress;
@@ -216,7 +217,8 @@ class MirrorLossTest {
         var factory = new LettuceConnectionFactory(servers, client.build());
         opened.push(factory::destroy);
         factory.start();
-        var store = new MirrorStore(factory, CircuitBreaker.ofDefaults("mirror"), new MirrorKeys("holdfast"));
+        var store = new MirrorStore(
+                new RedisCalls(factory), CircuitBreaker.ofDefaults("mirror"), new MirrorKeys("holdfast"));
 
         var incarnation = store.incarnation();
 

@@ -5,11 +5,18 @@ import io.netty.util.Timer;
 import org.springframework.boot.data.redis.autoconfigure.ClientResourcesBuilderCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
 
-/** Gives the Redis client a timer that starts on first use. The default one ticks ten times a second, even without Redis. */
+/** Configures the Redis client that the caches and the mirror share. */
 @Configuration(proxyBeanMethods = false)
-class RedisTimerConfiguration {
+class RedisClientConfiguration {
 
+    @Bean
+    RedisCalls redisCalls(RedisConnectionFactory factory) {
+        return new RedisCalls(factory);
+    }
+
+    /** Starts on first use. The default timer ticks ten times a second, even without Redis. */
     @Bean(destroyMethod = "stop")
     Timer redisTimer() {
         return new HashedWheelTimer(
