@@ -1,20 +1,26 @@
 package io.holdfast.web.admin;
 
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.UsageTally;
 import io.holdfast.cluster.UsageTally.Usage;
 import io.holdfast.core.Limit;
 import io.holdfast.core.LimitConsumer;
+import io.holdfast.core.UsageReport;
 import io.holdfast.diagnosis.Finding;
 import io.holdfast.diagnosis.FindingCode;
 import io.holdfast.diagnosis.FindingSource;
 import io.holdfast.diagnosis.FindingSubject;
 import io.holdfast.diagnosis.Phrases;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/** The findings about the fullest instance of each limit that rejects requests. */
+/**
+ * The findings about limits that reject requests. Each queue, topic and cache has its own, because a caller may not see
+ * the fullest one. Of any other limit, the fullest instance is reported.
+ */
 @Component
 final class LimitFindings implements FindingSource {
 
@@ -33,9 +39,31 @@ final class LimitFindings implements FindingSource {
 
     @Override
     public List<Finding> findings() {
-        return usage.measure().entrySet().stream()
-                .flatMap(limit -> of(coordinationGroup.node(), limit.getKey(), limit.getValue()).stream())
-                .toList();
+        var node = coordinationGroup.node();
+        var findings = new ArrayList<Finding>();
+        var others = new UsageTally();
+        usage.reportTo(new UsageReport() {
+            @Override
+            public void add(Limit limit, LimitConsumer consumer, long used, long max) {
+                if (!isOfResource(limit, consumer)) {
+                    others.add(limit, consumer, used, max);
+                } else if (100 * used >= Limit.WARNING_PERCENT * max) {
+                    of(node, limit, new Usage(consumer, used, max)).ifPresent(findings::add);
+                }
+            }
+
+            @Override
+            public void heap(LimitConsumer consumer, long bytes) {
+                others.heap(consumer, bytes);
+            }
+        });
+        others.usages().forEach((limit, fullest) -> of(node, limit, fullest).ifPresent(findings::add));
+        return findings;
+    }
+
+    /** Memory is shared, so its consumer is merely the largest one. */
+    private static boolean isOfResource(Limit limit, LimitConsumer consumer) {
+        return limit != Limit.STATE_MEMORY && RESOURCE_KINDS.contains(consumer.kind());
     }
 
     static Optional<Finding> of(String node, Limit limit, Usage usage) {
@@ -44,8 +72,7 @@ final class LimitFindings implements FindingSource {
             return Optional.empty();
         }
         var consumer = usage.consumer();
-        // Memory is shared, so its consumer is merely the largest one.
-        boolean isOfResource = limit != Limit.STATE_MEMORY && RESOURCE_KINDS.contains(consumer.kind());
+        boolean isOfResource = isOfResource(limit, consumer);
         boolean isReached = usage.used() >= usage.max();
         // Only a limit that applications share is critical. Memory has a critical finding of its own.
         boolean isCritical = isReached && !isOfResource && limit != Limit.SESSION_ITEMS && limit != Limit.STATE_MEMORY;
@@ -62,13 +89,17 @@ final class LimitFindings implements FindingSource {
                                         view.percent(),
                                         amount(limit, usage.used()),
                                         amount(limit, usage.max()),
-                                        isReached ? ", so requests are rejected" : ""),
+                                        isReached ? effect(limit) : ""),
                         "It is reclaimed by " + limit.reclaimedBy() + '.')
                 .withWeight(view.percent());
         return Optional.of(
                 isOfResource || consumer.equals(LimitConsumer.NONE)
                         ? finding
                         : finding.withOperatorDetail("Largest consumer: " + consumer + '.'));
+    }
+
+    private static String effect(Limit limit) {
+        return limit == Limit.GROUP_RATES ? ", so further groups are delayed" : ", so requests are rejected";
     }
 
     private static String amount(Limit limit, long value) {

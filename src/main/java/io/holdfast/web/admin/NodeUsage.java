@@ -3,6 +3,7 @@ package io.holdfast.web.admin;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.UsageTally;
 import io.holdfast.core.Limit;
+import io.holdfast.core.UsageReport;
 import io.holdfast.core.UsageSource;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -29,15 +30,19 @@ final class NodeUsage implements MeterBinder {
         this.sources = sources;
     }
 
-    Map<Limit, UsageTally.Usage> measure() {
-        var tally = new UsageTally();
+    void reportTo(UsageReport report) {
         for (var source : sources) {
             try {
-                source.reportUsage(tally);
+                source.reportUsage(report);
             } catch (ClusterException _) {
                 // This node has no replica of that state; the nodes that have one report it.
             }
         }
+    }
+
+    Map<Limit, UsageTally.Usage> measure() {
+        var tally = new UsageTally();
+        reportTo(tally);
         var usages = tally.usages();
         last = new Measurement(System.nanoTime(), usages);
         return usages;
