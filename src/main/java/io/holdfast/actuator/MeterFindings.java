@@ -146,7 +146,7 @@ final class MeterFindings implements FindingSource {
                     FindingSubject.CLUSTER,
                     "A search for deadlocks reached its limit" + inWindow()
                             + " A deadlock may persist until a wait times out.",
-                    "Shorten the long chains in the wait-for graph."));
+                    "Reduce the number of owners that a request waits for, directly or through other waiters."));
         }
     }
 

@@ -132,8 +132,10 @@ final class QueueFindings implements FindingSource {
         return switch (reason) {
             case OVERLAP -> "Its previous message is unfinished: start or fix the consumer, or stop a job that hangs.";
             case MISSED -> "The cluster was unavailable for longer than catchUp: run the schedule, or raise catchUp.";
-            case QUEUE_FULL -> "The queue is full: consume or purge messages.";
-            case QUEUE_PAUSED -> "Sending is paused: resume the queue.";
+            case QUEUE_FULL ->
+                "The queue or the message's group is full, or the nodes lack memory or disk space: consume or purge"
+                        + " messages.";
+            case QUEUE_PAUSED -> "Sending to the queue or to the message's group is paused: resume it.";
         };
     }
 }

@@ -39,6 +39,9 @@ final class ShardFindings {
     /** A smaller backlog is not worth a note, whichever group has it. */
     private static final long DOMINATED_BACKLOG_MIN = 1_000;
 
+    /** How much a message may age between the read of the shard and that of its groups. */
+    private static final long READ_GAP_MILLIS_MAX = 500;
+
     private final Facts facts;
     private final ShardView view;
     private final String queue;
@@ -91,7 +94,9 @@ final class ShardFindings {
     }
 
     private static String roomRemedy(long messages, long dead) {
-        return (dead > messages / 2 ? "Redrive or purge the dead letters" : "Start or add consumers, purge messages")
+        return (dead > messages / 2
+                        ? "Fix the consumer and redrive the dead letters, purge them"
+                        : "Start or add consumers, purge messages")
                 + ", or raise messagesMax or bytesMax.";
     }
 
@@ -129,6 +134,10 @@ final class ShardFindings {
         if (view.oldestReadyMillis() > waitMillisMax) {
             var flow = view.flow();
             var waiting = flow == null ? null : flow.waiting();
+            if (view.ready() == 0) {
+                // The only other messages that count as waiting are those that their schedule holds back.
+                waiting = new Waiting(WaitReason.SCHEDULE_OVERLAP, 0);
+            }
             var finding = finding(
                     FindingCode.QUEUE_BACKLOG_OLD,
                     "has a message that has waited %s for delivery; %d are ready, and %d in flight."
@@ -150,6 +159,7 @@ final class ShardFindings {
         var condition = "has a message that has waited %s behind its message group.".formatted(duration(millis));
         var finding = facts.groups().apply(Selection.LARGEST).stream()
                 .filter(group -> group.blocked() && group.oldestMillis() > waitMillisMax)
+                .filter(group -> !mayBeDelayedBySender(group, millis))
                 .max(Comparator.comparingLong(GroupView::oldestMillis))
                 .map(this::stuck)
                 .orElseGet(() -> finding(
@@ -158,6 +168,14 @@ final class ShardFindings {
                                 "List the groups, and remove what the blocked ones wait for.")
                         .withCommand(command("groups", null)));
         findings.add(finding.withWeight(millis));
+    }
+
+    /** A delay that a sender has set is no fault, and only the shard's figure leaves such groups out. */
+    private static boolean mayBeDelayedBySender(GroupView group, long oldestBlockedMillis) {
+        var waiting = group.waiting();
+        return waiting != null
+                && waiting.reason() == WaitReason.GROUP_DELAY
+                && Math.abs(group.oldestMillis() - oldestBlockedMillis) > READ_GAP_MILLIS_MAX;
     }
 
     private Finding stuck(GroupView group) {
@@ -180,13 +198,13 @@ final class ShardFindings {
             case GROUP_ORDER ->
                 "An earlier message of the group is in flight: restart its consumer if that hangs, or use more groups.";
             case GROUP_DELAY ->
-                "An earlier message of the group keeps failing: fix the consumer, or cancel that message.";
+                "An earlier message of the group awaits its retry: fix the consumer, or cancel that message.";
             case GROUP_CONCURRENCY ->
                 "The group has reached groupConcurrency: make the consumers acknowledge, or raise that setting.";
             case GROUP_RATE ->
                 "The group sends more than groupRate lets through: raise that setting, or purge the group.";
             case GROUP_PAUSED -> "Receiving from the group is paused: resume it.";
-            case SCHEDULE_OVERLAP -> "An earlier run of its schedule is unfinished: start or fix the consumer.";
+            case SCHEDULE_OVERLAP -> "An earlier run of its schedule is unfinished: stop its consumer if that hangs.";
         };
     }
 
@@ -236,7 +254,7 @@ final class ShardFindings {
                                 group,
                                 "has %d ready messages, which is most of the backlog of its shard."
                                         .formatted(group.ready()),
-                                "If its sender misbehaves, pause or purge the group, or set groupMessagesMax.")
+                                "If its sender misbehaves, purge the group, and pause it or set groupMessagesMax.")
                         .withWeight(group.ready())));
     }
 
