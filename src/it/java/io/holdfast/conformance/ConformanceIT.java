@@ -3,6 +3,7 @@ package io.holdfast.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.fixture.ConcurrentChecks;
 import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.Tool;
 import java.io.IOException;

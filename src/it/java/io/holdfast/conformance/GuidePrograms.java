@@ -3,6 +3,7 @@ package io.holdfast.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
+import io.holdfast.fixture.ConcurrentChecks;
 import io.holdfast.fixture.Tool;
 import io.holdfast.process.Await;
 import java.io.File;
