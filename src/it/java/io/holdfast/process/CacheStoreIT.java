@@ -1,7 +1,9 @@
 package io.holdfast.process;
 
+import static io.holdfast.diagnosis.FindingCode.WRITE_BACK_STALLED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.diagnosis.FindingScenario;
 import io.holdfast.process.Reply.Answered;
 import io.holdfast.testing.NeedsRedis;
 import io.holdfast.testing.RedisServer;
@@ -10,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,6 +41,7 @@ class CacheStoreIT {
     private RedisServer redis;
     private ProcessCluster cluster;
     private HttpApi http;
+    private ClusterUser operator;
     private final Map<String, Integer> written = new TreeMap<>();
     private int requests;
 
@@ -46,17 +50,21 @@ class CacheStoreIT {
         redis = new RedisServer(directory);
         cluster = ARTIFACTS.of(ProcessCluster.open(ClusterPlan.of("cache-store", 3)
                 .with("holdfast.cache.redis.enabled", true)
+                .with("holdfast.diagnosis.write-back-wait", "1s")
                 .with("spring.data.redis.port", redis.port())));
         http = new HttpApi(cluster::url, Duration.ofSeconds(10));
+        operator = new ClusterUser(cluster, "");
     }
 
     @AfterEach
     void close() {
         http.close();
+        operator.close();
         redis.close();
     }
 
     @Test
+    @FindingScenario(WRITE_BACK_STALLED)
     void nothingIsLostWhenLeadersAreKilledWhileTheyWriteBack() {
         // Far less than the total size of the entries, so most exist only in Redis.
         var settings = Map.of("backing", "redis", "maxBytes", BYTES);
@@ -68,6 +76,9 @@ class CacheStoreIT {
             // Writes continue on the remaining nodes, which take over the groups of the killed node.
             var other = cluster.namesWithout(victim).getFirst();
             write(other, KEYS / 2);
+            if (victim.equals("n3")) {
+                stallWriteBackOn(victim);
+            }
             cluster.start(victim);
             cluster.awaitReady();
         }
@@ -77,8 +88,22 @@ class CacheStoreIT {
             var read = decided(name + " to be read", _ -> http.get(node, CACHE + "/entries/" + name));
             assertThat(read.body().path("value").asInt(-1)).as(name).isEqualTo(value);
         });
+        operator.awaitGone(WRITE_BACK_STALLED, "cache orders");
         Await.until(TIMEOUT, "everything to be in Redis", () -> stats("dirty"), dirty -> dirty == 0);
         Await.until(TIMEOUT, "the cache to be within its size limit", () -> stats("bytes"), bytes -> bytes <= BYTES);
+    }
+
+    /** Runs the node without Redis, until it leads a group and the diagnosis reports that. */
+    private void stallWriteBackOn(String node) {
+        operator.put("/caches/orders", Map.of("backing", "redis"));
+        cluster.start(node, Map.of("holdfast.cache.redis.enabled", "false"));
+        cluster.awaitReady();
+        var keys = new AtomicInteger();
+        try (var _ = new Repeater(() -> operator.put("/caches/orders/entries/" + keys.incrementAndGet(), Map.of()))) {
+            var stalled = operator.awaitFinding(WRITE_BACK_STALLED, "cache orders", "redis.enabled=true");
+            assertThat(stalled.summary()).contains(node);
+        }
+        cluster.kill(node);
     }
 
     private void write(String node, int from) {

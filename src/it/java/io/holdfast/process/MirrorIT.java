@@ -1,10 +1,16 @@
 package io.holdfast.process;
 
+import static io.holdfast.diagnosis.FindingCode.MIRROR_FOREIGN;
+import static io.holdfast.diagnosis.FindingCode.MIRROR_INCOMPLETE;
+import static io.holdfast.diagnosis.FindingCode.REDIS_UNAVAILABLE;
+import static io.lettuce.core.protocol.CommandType.XRANGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.diagnosis.FindingScenario;
 import io.holdfast.process.Reply.Answered;
 import io.holdfast.testing.NeedsRedis;
 import io.holdfast.testing.RedisServer;
+import io.lettuce.core.AclSetuserArgs;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisException;
 import java.io.IOException;
@@ -28,6 +34,7 @@ class MirrorIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final String QUEUE = "/api/v1/queues/jobs";
+    private static final String MIRROR = "redis mirror";
     private static final int SHARDS = 3;
 
     @RegisterExtension
@@ -40,6 +47,7 @@ class MirrorIT {
     private ProcessCluster cluster;
     private HttpApi http;
     private QueueJobs jobs;
+    private ClusterUser operator;
 
     @BeforeEach
     void open() throws IOException {
@@ -49,17 +57,20 @@ class MirrorIT {
                 .with("spring.data.redis.port", redis.port())));
         http = new HttpApi(cluster::url, Duration.ofSeconds(10));
         jobs = new QueueJobs(http, QUEUE);
+        operator = new ClusterUser(cluster, "");
     }
 
     @AfterEach
     void close() {
         try (var _ = redis;
-                var _ = http) {
-            // Either is null if the set-up failed.
+                var _ = http;
+                var _ = operator) {
+            // They are null if the set-up failed.
         }
     }
 
     @Test
+    @FindingScenario({REDIS_UNAVAILABLE, MIRROR_FOREIGN, MIRROR_INCOMPLETE})
     void mirroredQueuesSurviveTheLossOfAllNodes() throws IOException {
         jobs.define(SHARDS);
         var left = new TreeSet<>(jobs.send(5));
@@ -67,10 +78,12 @@ class MirrorIT {
         redis.kill();
         left.addAll(jobs.send(3));
         left.removeAll(jobs.receive(1));
+        operator.awaitFinding(REDIS_UNAVAILABLE, MIRROR, "Start Redis");
         redis.start();
         left.addAll(jobs.send(1));
         int expected = left.size();
         Await.until(TIMEOUT, expected + " messages to be mirrored", this::mirrored, count -> count == expected);
+        operator.awaitGone(REDIS_UNAVAILABLE, MIRROR);
         long token = token("before");
 
         cluster.names().forEach(cluster::kill);
@@ -83,17 +96,29 @@ class MirrorIT {
                         .status())
                 .isEqualTo(404);
         Await.until(TIMEOUT, "the mirror to be another cluster's", () -> state("n1"), "foreign"::equals);
-        assertThat(jobs.decided(key -> http.post("n1", "/api/v1/mirror/restore", Map.of(), key))
-                        .status())
-                .isEqualTo(202);
+        operator.awaitFinding(MIRROR_FOREIGN, MIRROR, "holdfast mirror restore");
+        restoreAfterAnAbortedAttempt();
         Await.until(
                 TIMEOUT,
                 "a node to have restored " + left.size(),
                 () -> cluster.names().stream().mapToLong(this::restored).max().orElse(0),
                 messages -> messages == left.size());
         Await.until(TIMEOUT, "the mirror to be active", () -> state("n1"), "keeping"::equals);
+        operator.awaitGone(MIRROR_INCOMPLETE, MIRROR);
         assertThat(token("after")).isGreaterThan(token);
         assertThat(new TreeSet<>(jobs.receive(Integer.MAX_VALUE))).isEqualTo(left);
+    }
+
+    private void restoreAfterAnAbortedAttempt() {
+        redis.call(commands -> commands.aclSetuser("default", AclSetuserArgs.Builder.removeCommand(XRANGE)));
+        assertThat(jobs.decided(key -> http.post("n1", "/api/v1/mirror/restore", Map.of(), key))
+                        .status())
+                .isEqualTo(202);
+        operator.awaitGone(MIRROR_FOREIGN, MIRROR);
+        var aborted = operator.awaitFinding(MIRROR_INCOMPLETE, MIRROR, "start it again");
+
+        redis.call(commands -> commands.aclSetuser("default", AclSetuserArgs.Builder.addCommand(XRANGE)));
+        operator.runCommandOf(aborted);
     }
 
     /** The number of messages in the mirror; negative while Redis is not responding. */
