@@ -29,6 +29,6 @@ final class StoreFindings {
                 "For the caches on %s, %s.".formatted(node, failure.kind().text),
                 remedy);
         // The reason may quote a key or an address.
-        return List.of(finding.withOperatorDetail("Reason: " + failure.why()));
+        return List.of(finding.withOperatorDetail("Reason: " + failure.why().replaceFirst("\\.?$", ".")));
     }
 }
