@@ -99,7 +99,7 @@ final class LockScenarios {
     }
 
     /** A batch reports overload for each operation, and is then repeated with the same key for each. */
-    static void submit(ClusterUser user, List<? extends Map<String, ?>> operations) {
+    private static void submit(ClusterUser user, List<? extends Map<String, ?>> operations) {
         operations.stream()
                 .map(operation -> Map.of(
                         "key", UUID.randomUUID().toString(),

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -71,7 +72,8 @@ final class ProcessScenario {
         cluster.start(NODE, jar.withOption("-Xmx112m"));
         cluster.awaitReady();
         leakConnections();
-        try (var _ = new Repeater(1, Duration.ofMillis(20), this::fillHeap)) {
+        var session = LockScenarios.session(user);
+        try (var _ = new Repeater(1, Duration.ofMillis(20), () -> fillHeap(session))) {
             renewCertificate();
             user.awaitFinding(HEAP_LOW, SUBJECT, "-Xmx");
         }
@@ -107,16 +109,14 @@ final class ProcessScenario {
         user.awaitGone(FILES_LOW, SUBJECT);
     }
 
-    /** Acquires more locks, unless the heap is full enough. */
-    private void fillHeap() {
+    /** Acquires more locks, unless the heap is full enough. At its limit for state, the node rejects them. */
+    private void fillHeap(String session) {
         if (heapAfterCollection() < 0.87) {
-            var session = LockScenarios.session(user);
-            LockScenarios.submit(
-                    user,
-                    Stream.generate(() -> UUID.randomUUID().toString().repeat(7))
-                            .limit(256)
-                            .map(lock -> LockScenarios.acquire(lock, session, lock, "X"))
-                            .toList());
+            var operations = Stream.generate(() -> UUID.randomUUID().toString().repeat(7))
+                    .limit(256)
+                    .map(lock -> LockScenarios.acquire(lock, session, lock, "X"))
+                    .toList();
+            user.tryPost("/locks/batch", Map.of("operations", operations));
         }
     }
 
