@@ -2,12 +2,12 @@ package io.holdfast.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.process.Await;
-import io.holdfast.process.ClientAccess;
-import io.holdfast.process.ClusterPlan;
-import io.holdfast.process.HttpApi;
-import io.holdfast.process.ProcessCluster;
-import io.holdfast.process.Reply;
+import io.holdfast.harness.Await;
+import io.holdfast.harness.ClientAccess;
+import io.holdfast.harness.ClusterPlan;
+import io.holdfast.harness.HttpApi;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.Reply;
 import io.holdfast.testing.Authority;
 import java.net.URI;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.fixture.ConcurrentChecks;
-import io.holdfast.process.Await;
+import io.holdfast.harness.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

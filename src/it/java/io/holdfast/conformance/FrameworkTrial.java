@@ -2,7 +2,7 @@ package io.holdfast.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.process.Await;
+import io.holdfast.harness.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

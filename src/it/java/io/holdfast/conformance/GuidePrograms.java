@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 
 import io.holdfast.fixture.ConcurrentChecks;
 import io.holdfast.fixture.Tool;
-import io.holdfast.process.Await;
+import io.holdfast.harness.Await;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

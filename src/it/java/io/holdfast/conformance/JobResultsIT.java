@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.fixture.Lane;
-import io.holdfast.process.Await;
+import io.holdfast.harness.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

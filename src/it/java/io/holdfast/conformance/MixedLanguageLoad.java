@@ -2,10 +2,10 @@ package io.holdfast.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.harness.Await;
 import io.holdfast.linearizability.GrantAudit;
 import io.holdfast.linearizability.HoldMode;
 import io.holdfast.linearizability.QueueAudit;
-import io.holdfast.process.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.holdfast.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.docs.ReverseProxy;
-import io.holdfast.process.Await;
+import io.holdfast.harness.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package io.holdfast.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.process.Await;
-import io.holdfast.process.HttpApi;
-import io.holdfast.process.Reply;
+import io.holdfast.harness.Await;
+import io.holdfast.harness.HttpApi;
+import io.holdfast.harness.Reply;
 import io.holdfast.testing.SpeedBound;
 import java.time.Duration;
 import java.util.function.Predicate;

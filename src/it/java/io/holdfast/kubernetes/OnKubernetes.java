@@ -3,7 +3,7 @@ package io.holdfast.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.process.Progress;
+import io.holdfast.harness.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.holdfast.life;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.process.Await;
-import io.holdfast.process.NodeLogFiles;
-import io.holdfast.process.Reply.Answered;
+import io.holdfast.harness.Await;
+import io.holdfast.harness.NodeLogFiles;
+import io.holdfast.harness.Reply.Answered;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

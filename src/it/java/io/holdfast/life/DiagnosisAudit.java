@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.diagnosis.DiagnosisReport;
 import io.holdfast.diagnosis.FindingCode;
-import io.holdfast.process.Reply.Answered;
+import io.holdfast.harness.Reply.Answered;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

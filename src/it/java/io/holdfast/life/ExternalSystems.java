@@ -10,7 +10,7 @@ import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.sun.net.httpserver.HttpServer;
-import io.holdfast.process.ClusterPlan;
+import io.holdfast.harness.ClusterPlan;
 import io.holdfast.testing.Authority;
 import io.holdfast.testing.RedisServer;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.holdfast.life;
 
-import static io.holdfast.process.Progress.report;
+import static io.holdfast.harness.Progress.report;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 

@@ -2,14 +2,14 @@ package io.holdfast.life;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.harness.Await;
+import io.holdfast.harness.ServiceGap;
 import io.holdfast.linearizability.EntrySpecification;
 import io.holdfast.linearizability.GrantAudit;
 import io.holdfast.linearizability.History;
 import io.holdfast.linearizability.LinearizabilityChecker;
 import io.holdfast.linearizability.QueueAudit;
 import io.holdfast.linearizability.Verdict;
-import io.holdfast.process.Await;
-import io.holdfast.process.ServiceGap;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

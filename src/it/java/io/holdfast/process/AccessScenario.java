@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.diagnosis.DiagnosisProbe;
 import io.holdfast.diagnosis.DiagnosisReport;
 import io.holdfast.diagnosis.DiagnosisReport.Item;
+import io.holdfast.harness.Await;
 import io.holdfast.queue.QueueLimits;
 import java.util.Map;
 import java.util.stream.IntStream;

@@ -28,6 +28,11 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.holdfast.diagnosis.FindingScenario;
 import io.holdfast.fixture.ConcurrentChecks;
+import io.holdfast.harness.ClientAccess;
+import io.holdfast.harness.ClusterPlan;
+import io.holdfast.harness.FailureArtifacts;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.WallClocks;
 import io.holdfast.testing.NeedsRedis;
 import io.holdfast.testing.RedisServer;
 import java.io.IOException;

@@ -6,7 +6,12 @@ import static org.assertj.core.api.Assertions.contentOf;
 
 import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.Tool;
-import io.holdfast.process.Reply.Answered;
+import io.holdfast.harness.Await;
+import io.holdfast.harness.ClusterPlan;
+import io.holdfast.harness.HttpApi;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.Reply;
+import io.holdfast.harness.Reply.Answered;
 import io.holdfast.testing.Ports;
 import io.holdfast.testing.Yaml;
 import java.io.IOException;

@@ -4,7 +4,13 @@ import static io.holdfast.diagnosis.FindingCode.WRITE_BACK_STALLED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.diagnosis.FindingScenario;
-import io.holdfast.process.Reply.Answered;
+import io.holdfast.harness.Await;
+import io.holdfast.harness.ClusterPlan;
+import io.holdfast.harness.FailureArtifacts;
+import io.holdfast.harness.HttpApi;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.Reply;
+import io.holdfast.harness.Reply.Answered;
 import io.holdfast.testing.NeedsRedis;
 import io.holdfast.testing.RedisServer;
 import java.io.IOException;

@@ -7,6 +7,8 @@ import static io.holdfast.diagnosis.FindingCode.LIMIT_REACHED;
 import static io.holdfast.diagnosis.FindingCode.REQUESTS_FAILING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.harness.Await;
+import io.holdfast.harness.ProcessCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Map;

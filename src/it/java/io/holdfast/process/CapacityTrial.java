@@ -2,6 +2,15 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.harness.Await;
+import io.holdfast.harness.ClientAccess;
+import io.holdfast.harness.ClusterPlan;
+import io.holdfast.harness.FailureArtifacts;
+import io.holdfast.harness.HttpApi;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.Progress;
+import io.holdfast.harness.Reply;
+import io.holdfast.harness.ResidentMemory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,13 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.harness.Await;
+import io.holdfast.harness.CarrierDeadlockAgent;
+import io.holdfast.harness.ClusterPlan;
+import io.holdfast.harness.FailureArtifacts;
+import io.holdfast.harness.Jcmd;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.RetryingClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,16 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Lane;
+import io.holdfast.harness.ClusterPlan;
+import io.holdfast.harness.FailureArtifacts;
+import io.holdfast.harness.Fault;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.RetryingClient;
+import io.holdfast.harness.WallClocks;
+import io.holdfast.workload.CacheWorkload;
+import io.holdfast.workload.LockWorkload;
+import io.holdfast.workload.ScheduleAudit;
+import io.holdfast.workload.SharedFault;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

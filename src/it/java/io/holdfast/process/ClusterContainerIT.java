@@ -3,7 +3,11 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.process.Reply.Answered;
+import io.holdfast.harness.Await;
+import io.holdfast.harness.ContainerCluster;
+import io.holdfast.harness.Reply;
+import io.holdfast.harness.Reply.Answered;
+import io.holdfast.workload.MixedLoad;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

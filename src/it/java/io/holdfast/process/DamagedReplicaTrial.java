@@ -3,7 +3,15 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.process.Reply.Answered;
+import io.holdfast.harness.Await;
+import io.holdfast.harness.ClusterPlan;
+import io.holdfast.harness.FailureArtifacts;
+import io.holdfast.harness.Links;
+import io.holdfast.harness.NodeLogFiles;
+import io.holdfast.harness.PackagedJar;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.Reply.Answered;
+import io.holdfast.harness.RetryingClient;
 import io.holdfast.testing.SpeedBound;
 import java.io.IOException;
 import java.net.URI;

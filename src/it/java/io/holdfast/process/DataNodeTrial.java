@@ -1,10 +1,17 @@
 package io.holdfast.process;
 
-import static io.holdfast.process.RoleCluster.API;
-import static io.holdfast.process.RoleCluster.TIMEOUT;
+import static io.holdfast.harness.RoleCluster.API;
+import static io.holdfast.harness.RoleCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.process.Reply.Answered;
+import io.holdfast.harness.Await;
+import io.holdfast.harness.ClientAccess;
+import io.holdfast.harness.FailureArtifacts;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.Reply;
+import io.holdfast.harness.Reply.Answered;
+import io.holdfast.harness.RoleCluster;
+import io.holdfast.workload.MixedClients;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

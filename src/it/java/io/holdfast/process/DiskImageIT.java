@@ -3,6 +3,7 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Lane;
+import io.holdfast.harness.DiskImage;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import io.holdfast.fixture.Lane;
+import io.holdfast.harness.Await;
 import io.holdfast.web.Http;
 import java.io.IOException;
 import java.net.URI;

@@ -5,6 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.embedded.EmbeddedNode;
+import io.holdfast.harness.Await;
+import io.holdfast.harness.ClusterPlan;
+import io.holdfast.harness.FailureArtifacts;
+import io.holdfast.harness.Jcmd;
+import io.holdfast.harness.Node;
+import io.holdfast.harness.NodeLogFiles;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.RetryingClient;
+import io.holdfast.harness.WallClocks;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,6 +3,7 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.harness.PackagedJar;
 import io.holdfast.testing.Ports;
 import java.io.IOException;
 import java.nio.file.Files;

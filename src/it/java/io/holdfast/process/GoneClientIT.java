@@ -2,6 +2,10 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.harness.Await;
+import io.holdfast.harness.ClusterPlan;
+import io.holdfast.harness.FailureArtifacts;
+import io.holdfast.harness.ProcessCluster;
 import io.holdfast.web.Http;
 import io.holdfast.web.RawClient;
 import java.io.IOException;

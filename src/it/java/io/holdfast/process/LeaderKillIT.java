@@ -1,8 +1,15 @@
 package io.holdfast.process;
 
 import io.holdfast.fixture.Lane;
+import io.holdfast.harness.HttpApi;
+import io.holdfast.harness.OnSharedCluster;
+import io.holdfast.harness.ProcessCluster;
 import io.holdfast.testing.Speed;
 import io.holdfast.testing.SpeedBound;
+import io.holdfast.workload.HeldLocks;
+import io.holdfast.workload.LoadThrottle;
+import io.holdfast.workload.LocksApi;
+import io.holdfast.workload.WriteProbe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

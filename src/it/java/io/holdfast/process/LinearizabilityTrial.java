@@ -2,6 +2,14 @@ package io.holdfast.process;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.harness.ClusterPlan;
+import io.holdfast.harness.FailureArtifacts;
+import io.holdfast.harness.Fault;
+import io.holdfast.harness.Links;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.workload.CacheWorkload;
+import io.holdfast.workload.LockWorkload;
+import io.holdfast.workload.SharedFault;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;

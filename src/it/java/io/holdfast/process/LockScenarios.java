@@ -5,6 +5,7 @@ import static io.holdfast.diagnosis.FindingCode.DEADLOCK_SEARCH_TRUNCATED;
 import static io.holdfast.diagnosis.FindingCode.LOCK_WAITERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.harness.Await;
 import io.holdfast.lock.LockLimits;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Lane;
+import io.holdfast.harness.DiskImage;
 import io.holdfast.store.DurableIndex;
 import io.holdfast.store.GroupFiles;
 import io.holdfast.store.LogRepair;

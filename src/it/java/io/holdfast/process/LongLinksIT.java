@@ -3,6 +3,12 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.harness.Await;
+import io.holdfast.harness.ClusterPlan;
+import io.holdfast.harness.FailureArtifacts;
+import io.holdfast.harness.Links;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.RetryingClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

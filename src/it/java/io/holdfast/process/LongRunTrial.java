@@ -2,6 +2,15 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.harness.ClusterPlan;
+import io.holdfast.harness.FailureArtifacts;
+import io.holdfast.harness.HttpApi;
+import io.holdfast.harness.NodeFootprint;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.ResidentMemory;
+import io.holdfast.workload.ExpiringSessions;
+import io.holdfast.workload.LocksApi;
+import io.holdfast.workload.MixedLoad;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

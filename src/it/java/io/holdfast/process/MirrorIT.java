@@ -7,9 +7,15 @@ import static io.lettuce.core.protocol.CommandType.XRANGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.diagnosis.FindingScenario;
-import io.holdfast.process.Reply.Answered;
+import io.holdfast.harness.Await;
+import io.holdfast.harness.ClusterPlan;
+import io.holdfast.harness.FailureArtifacts;
+import io.holdfast.harness.HttpApi;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.Reply.Answered;
 import io.holdfast.testing.NeedsRedis;
 import io.holdfast.testing.RedisServer;
+import io.holdfast.workload.QueueJobs;
 import io.lettuce.core.AclSetuserArgs;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisException;

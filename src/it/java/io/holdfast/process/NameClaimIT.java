@@ -6,6 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.diagnosis.DiagnosisProbe;
 import io.holdfast.diagnosis.FindingScenario;
+import io.holdfast.harness.Await;
+import io.holdfast.harness.Claimant;
+import io.holdfast.harness.ClientAccess;
+import io.holdfast.harness.ClusterPlan;
+import io.holdfast.harness.FailureArtifacts;
+import io.holdfast.harness.HttpApi;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.RetryingClient;
+import io.holdfast.workload.ServiceProbe;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,9 +1,15 @@
 package io.holdfast.process;
 
-import static io.holdfast.process.RoleCluster.API;
-import static io.holdfast.process.RoleCluster.TIMEOUT;
+import static io.holdfast.harness.RoleCluster.API;
+import static io.holdfast.harness.RoleCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.harness.Await;
+import io.holdfast.harness.ClientAccess;
+import io.holdfast.harness.FailureArtifacts;
+import io.holdfast.harness.HttpApi;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.RoleCluster;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;

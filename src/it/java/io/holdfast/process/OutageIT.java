@@ -2,6 +2,12 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.harness.Await;
+import io.holdfast.harness.ClusterPlan;
+import io.holdfast.harness.FailureArtifacts;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.Reply;
+import io.holdfast.harness.RetryingClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

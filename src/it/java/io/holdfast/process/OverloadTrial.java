@@ -2,11 +2,21 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.harness.Await;
+import io.holdfast.harness.ClusterPlan;
+import io.holdfast.harness.FailureArtifacts;
+import io.holdfast.harness.HttpApi;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.Reply.Answered;
+import io.holdfast.harness.RetryingClient;
+import io.holdfast.harness.ServiceGap;
+import io.holdfast.harness.Stalls;
 import io.holdfast.placement.Placement;
-import io.holdfast.process.Reply.Answered;
-import io.holdfast.process.RequestFlood.EncodedRequest;
-import io.holdfast.process.RequestFlood.FloodResult;
 import io.holdfast.testing.JvmTuning;
+import io.holdfast.workload.BulkLocks;
+import io.holdfast.workload.RequestFlood;
+import io.holdfast.workload.RequestFlood.EncodedRequest;
+import io.holdfast.workload.RequestFlood.FloodResult;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

@@ -3,6 +3,9 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Lane;
+import io.holdfast.harness.ClusterPlan;
+import io.holdfast.harness.PackagedJar;
+import io.holdfast.harness.ProcessCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,6 +2,10 @@ package io.holdfast.process;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.harness.ClusterPlan;
+import io.holdfast.harness.Firewall;
+import io.holdfast.harness.PacketFirewall;
+import io.holdfast.harness.ProcessCluster;
 import java.io.IOException;
 
 /**

@@ -7,6 +7,10 @@ import static io.holdfast.diagnosis.FindingCode.HEAP_LOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Tool;
+import io.holdfast.harness.ClusterPlan;
+import io.holdfast.harness.Jcmd;
+import io.holdfast.harness.PackagedJar;
+import io.holdfast.harness.ProcessCluster;
 import io.holdfast.testing.Authority;
 import java.io.IOException;
 import java.net.Socket;

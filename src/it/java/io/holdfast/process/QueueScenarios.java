@@ -10,6 +10,7 @@ import static io.holdfast.diagnosis.FindingCode.QUEUE_FULL;
 import static io.holdfast.diagnosis.FindingCode.QUEUE_PAUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.harness.Await;
 import java.util.Map;
 
 /** Causes and repairs the findings about queues. Where a remedy says that consumers do not help, one is running. */

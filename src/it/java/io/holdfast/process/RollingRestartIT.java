@@ -3,8 +3,14 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Lane;
+import io.holdfast.harness.CriticalFindings;
+import io.holdfast.harness.OnSharedCluster;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.ServiceGap;
+import io.holdfast.harness.Stalls;
 import io.holdfast.testing.Speed;
 import io.holdfast.testing.SpeedBound;
+import io.holdfast.workload.MixedLoad;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;

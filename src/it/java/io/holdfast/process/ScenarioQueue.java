@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.diagnosis.DiagnosisReport.Item;
 import io.holdfast.diagnosis.FindingCode;
+import io.holdfast.harness.Await;
+import io.holdfast.harness.HttpApi;
 import java.util.Collections;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;

@@ -6,6 +6,8 @@ import static io.holdfast.diagnosis.FindingCode.SCHEDULE_SKIPPING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.diagnosis.FindingCode;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.WallClocks;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -3,8 +3,16 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.process.Reply.Answered;
+import io.holdfast.harness.Await;
+import io.holdfast.harness.ClientAccess;
+import io.holdfast.harness.ClusterPlan;
+import io.holdfast.harness.FailureArtifacts;
+import io.holdfast.harness.HttpApi;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.Reply;
+import io.holdfast.harness.Reply.Answered;
 import io.holdfast.testing.Authority;
+import io.holdfast.workload.MixedClients;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

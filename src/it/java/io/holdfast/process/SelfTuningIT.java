@@ -3,6 +3,10 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Lane;
+import io.holdfast.harness.Await;
+import io.holdfast.harness.OnSharedCluster;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.RetryingClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

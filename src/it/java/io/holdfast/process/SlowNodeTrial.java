@@ -2,6 +2,11 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.harness.ClusterPlan;
+import io.holdfast.harness.FailureArtifacts;
+import io.holdfast.harness.NodeDisks;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.workload.MixedLoad;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.SplittableRandom;

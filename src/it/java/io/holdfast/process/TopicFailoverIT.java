@@ -2,6 +2,14 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.harness.Await;
+import io.holdfast.harness.HttpApi;
+import io.holdfast.harness.OnSharedCluster;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.Reply;
+import io.holdfast.workload.LoadPhases;
+import io.holdfast.workload.LoadThrottle;
+import io.holdfast.workload.RequestSender;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,12 @@
 package io.holdfast.process;
 
+import io.holdfast.harness.Await;
+import io.holdfast.harness.HttpApi;
+import io.holdfast.harness.OnSharedCluster;
+import io.holdfast.harness.ProcessCluster;
 import io.holdfast.testing.SpeedBound;
+import io.holdfast.workload.HeldLocks;
+import io.holdfast.workload.LocksApi;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;

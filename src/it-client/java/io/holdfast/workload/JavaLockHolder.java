@@ -1,0 +1,51 @@
+package io.holdfast.workload;
+
+import io.holdfast.client.Hold;
+import io.holdfast.client.Holdfast;
+import io.holdfast.client.HoldfastException;
+import io.holdfast.client.LockOptions;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+
+/** Holds the lock with the Java client. {@code ClientSources} compiles this class. */
+public final class JavaLockHolder implements LockHolder {
+
+    private final Holdfast holdfast;
+    private final Hold hold;
+
+    public JavaLockHolder(List<String> urls, Duration sessionTtl) throws InterruptedException {
+        holdfast = Holdfast.builder()
+                .nodes(urls.toArray(String[]::new))
+                .sessionTtl(sessionTtl)
+                .build();
+        hold = holdfast.locks().acquire(LOCK, LockOptions.atOnce());
+    }
+
+    @Override
+    public boolean isHeld() {
+        return hold.isHeld();
+    }
+
+    @Override
+    public long token() {
+        return hold.token();
+    }
+
+    @Override
+    public boolean reachesCluster() {
+        try (var _ = holdfast.locks().acquire(UUID.randomUUID().toString(), LockOptions.atOnce())) {
+            return true;
+        } catch (HoldfastException _) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while acquiring a lock", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        holdfast.close();
+    }
+}
