@@ -1,12 +1,14 @@
 package io.holdfast.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.holdfast.cluster.MembershipState;
 import io.holdfast.nodes.NodeCommand.Cause;
 import io.holdfast.nodes.NodeCommand.Retire;
 import io.holdfast.nodes.NodeResult;
 import io.holdfast.raft.group.LocalGroups;
+import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
@@ -14,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -119,6 +122,31 @@ class RemovalWithFailedNodeTest {
             Eventually.until(() -> waiting.absence().contains("was removed"), waiting::absence);
             assertThat(cluster.standing("n3")).isEqualTo(MembershipState.REMOVED);
         }
+    }
+
+    /** The coordination group waits for the required peers. Otherwise their node would stop, and strand the data group. */
+    @Test
+    void aPeerIsRequiredWhileItsRemovalFromADataGroupIsUnfinished() throws IOException {
+        try (var cluster = threeVoters()) {
+            cluster.awaitSettledMembers();
+            cluster.crash(List.of("n1"));
+
+            var leader = LocalCluster.awaitValue(() -> startRemovalOfFollower(cluster), () -> "no removal has started");
+
+            var replica = cluster.replica(leader, 0).division();
+            assertThat(NodeRegistry.peers(replica)).containsExactlyInAnyOrder("n1", leader);
+            assertThat(NodeRegistry.requiredPeers(replica)).containsExactlyInAnyOrder("n1", "n2", "n3");
+        }
+    }
+
+    /** Bypasses the safety checks, so that the change cannot commit. Returns the leader if it has appended the change. */
+    private static Optional<String> startRemovalOfFollower(LocalCluster cluster) {
+        var leader = cluster.awaitLeader(0);
+        var replica = cluster.replica(leader, 0);
+        var unused = catchThrowable(() -> replica.removePeers(cluster.others(leader)::contains, () -> true));
+        return Optional.of(leader)
+                .filter(_ ->
+                        !replica.division().getRaftConf().getPreviousPeers().isEmpty());
     }
 
     private LocalCluster threeVoters() throws IOException {

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
@@ -250,6 +251,15 @@ public final class NodeRegistry implements NodeRegions {
         return here.getRaftConf().getCurrentPeers().stream()
                 .map(RaftPeer::getId)
                 .map(Object::toString)
+                .toList();
+    }
+
+    /** Includes a peer whose removal is unfinished: until then, the group also needs a majority of its previous members. */
+    public static List<String> requiredPeers(RaftServer.Division here) {
+        var configuration = here.getRaftConf();
+        return Stream.concat(configuration.getCurrentPeers().stream(), configuration.getPreviousPeers().stream())
+                .map(peer -> peer.getId().toString())
+                .distinct()
                 .toList();
     }
 

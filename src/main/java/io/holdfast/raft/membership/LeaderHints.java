@@ -79,6 +79,6 @@ public final class LeaderHints {
         var position = LeaderPosition.of(here);
         return here == null || position == null
                 ? null
-                : new Led(group.name(), position.term(), NodeRegistry.peers(here));
+                : new Led(group.name(), position.term(), NodeRegistry.requiredPeers(here));
     }
 }

@@ -60,7 +60,7 @@ record RatisMembershipOperations(
 
     private KnownMembers members(LocalGroup group) {
         var here = group.division();
-        var local = here != null && group.isMember() ? NodeRegistry.peers(here) : null;
+        var local = here != null && group.isMember() ? NodeRegistry.requiredPeers(here) : null;
         if (group.leads()) {
             return new KnownMembers(local, local, setup.node().id());
         }

@@ -30,7 +30,7 @@ public record MembershipView(
     public record Settings(int voters, long replaceAfterMillis) {}
 
     /**
-     * The peers of a data group.
+     * The peers of a data group, including one whose removal is unfinished.
      *
      * @param local according to this node's replica; null unless this node is a member
      * @param reported according to the group's leader, which may be this node; null if no leader is known
