@@ -29,8 +29,8 @@ now() { # prints seconds of a monotonic clock, if the system has one
 
 # Sends a request to each node in turn until one gives a definite response or the timeout expires; the idempotency key makes
 # retries safe. Sets STATUS (000 if there was no definite response) and ANSWER, the response body.
-with_retries() { # timeout in seconds, path, function that makes one attempt, curl options...
-  local end=$(($(now) + $1)) key="cli-$$-$RANDOM$RANDOM$RANDOM" node left why="" code final
+with_retries() { # timeout in seconds, path, function that makes one attempt, -X, method, further curl options...
+  local end=$(($(now) + $1)) key="cli-$$-$RANDOM$RANDOM$RANDOM" node left why="" code final uncertain=""
   STATUS=000
   ANSWER=""
   while :; do
@@ -46,7 +46,12 @@ with_retries() { # timeout in seconds, path, function that makes one attempt, cu
         ANSWER="{\"detail\":$(quote "the response of $node was incomplete; check the connection")}"
       fi
       is_tls_failure "$node" "$code" || final=""
+      case $5/$STATUS/$code in GET/*) ;; */50[024]/* | */000/28 | */000/5[26]) uncertain=yes ;; esac
       is_ambiguous || return 0
+      # A refusal speaks only for its own attempt.
+      if [[ -n $uncertain && $ANSWER = *'nothing was changed'* ]]; then
+        ANSWER='{"code":"outcome-unknown","detail":"the request may still be applied: one attempt got no result, and the cluster then became unavailable; check the state before you try again"}'
+      fi
       why=${ANSWER:-$why} ANSWER=$why
     done
     [ -z "$final" ] && [ $(($(now) + 1)) -lt "$end" ] || return 0
@@ -124,6 +129,7 @@ reason() { # prints why the last call failed
 }
 
 fail_request() { # optional description of the failure; prints the reason and exits with the code for the last response
+  [ "$(member code)" != outcome-unknown ] || set -- # the description would deny what may have happened
   note "holdfast: ${1:+$1: }$(reason)"
   print_if_json || true
   case $STATUS in

@@ -363,6 +363,21 @@ class CommandLineOperationsTest {
                 .containsExactly("DELETE /api/v1/cluster/nodes/n4?force=true");
     }
 
+    @Test
+    void laterRefusalsDoNotHideAnUnknownOutcome() {
+        node.answers(504, "{\"code\":\"outcome-unknown\",\"detail\":\"the outcome is not known\"}");
+        for (int retry = 0; retry < 20; retry++) {
+            node.answers(503, "{\"code\":\"no-leader\",\"detail\":\"no leader; nothing was changed\"}");
+        }
+
+        var removal = run("node remove n4 --yes");
+
+        assertThat(removal.exitCode()).isEqualTo(69);
+        assertThat(removal.output())
+                .contains("may still be applied")
+                .doesNotContain("nothing was changed", "was not removed");
+    }
+
     private Outcome run(String arguments) {
         return launcher.shell(TIMEOUT, "cli/holdfast " + arguments);
     }
