@@ -93,10 +93,11 @@ final class AuthenticationFilter extends HttpFilter {
             }
         } catch (BadCredentialsException e) {
             throw refused(request, address, "the token is not valid here: " + e.getMessage());
-        } catch (ClusterException _) {
+        } catch (ClusterException e) {
             throw new ProblemException(Problem.of(
                             ProblemType.NO_LEADER,
-                            "this node does not know the key, and cannot reach a majority to look it up; try again")
+                            "this node does not know the key, and cannot look it up (" + e.getMessage()
+                                    + "); try again, or use another node")
                     .retryAfterSeconds(1));
         }
         throw refused(
