@@ -1,7 +1,10 @@
 package io.holdfast.process;
 
+import static io.holdfast.diagnosis.FindingCode.HTTP_BLOCKED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.diagnosis.DiagnosisProbe;
+import io.holdfast.diagnosis.FindingScenario;
 import io.holdfast.harness.Await;
 import io.holdfast.harness.BlockedHttpPort;
 import io.holdfast.harness.ClusterPlan;
@@ -25,6 +28,7 @@ class BlockedHttpIT {
     final FailureArtifacts artifacts = new FailureArtifacts();
 
     @Test
+    @FindingScenario(HTTP_BLOCKED)
     void blockedLeaderHandsOverAndItsLocksSurvive() {
         var cluster = artifacts.of(ProcessCluster.open(ClusterPlan.of("blocked-http", 2)
                 .with("holdfast.data-groups", 0)
@@ -44,8 +48,10 @@ class BlockedHttpIT {
 
                 api.post(other, "/sessions/" + session + "/keepalive", Map.of());
                 assertThat(api.get(other, "/locks/ledger").path("holders")).hasSize(1);
+                new DiagnosisProbe(api.once(), other).awaitFinding(HTTP_BLOCKED, "node " + leader);
             }
             awaitLog(cluster, leader, "http=ACCEPTING");
+            new DiagnosisProbe(api.once(), other).awaitGone(HTTP_BLOCKED);
         }
     }
 

@@ -45,7 +45,7 @@ final class HttpWatchdog {
     private long waitedMillis;
     private long untilHandoverMillis = BLOCKED_MILLIS;
     private long allowanceMillis = EXTENSION_MILLIS_MAX;
-    private boolean isBlocked;
+    private volatile boolean isBlocked;
     private long declineMillis;
     private long declineUntilMillis = Long.MIN_VALUE / 2;
 
@@ -57,6 +57,11 @@ final class HttpWatchdog {
     /** Whether the port is blocked or was recently, so that optional transfers should go to other nodes. */
     boolean declinesLeadership() {
         return declinesLeadership;
+    }
+
+    /** Whether the port has served no new connection for several seconds. */
+    boolean isBlocked() {
+        return isBlocked;
     }
 
     /** Called four times a second by one thread, with a monotonic time. */

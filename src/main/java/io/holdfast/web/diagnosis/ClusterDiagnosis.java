@@ -132,7 +132,8 @@ final class ClusterDiagnosis {
     }
 
     private static List<String> settingErrors(@Nullable Reply reply) {
-        var settings = reply instanceof Reply.Answered answered ? answered.figures().settings() : null;
+        var settings =
+                reply instanceof Reply.Answered answered ? answered.figures().settings() : null;
         return settings == null ? List.of() : settings.errors();
     }
 
