@@ -137,7 +137,8 @@ class ConsoleIncidentsIT {
                 .containsExactly(201, 201, 201, 429);
         assertThat(post("/queues/team-998/messages?group=a1", "1")).isEqualTo(201);
         page.open("cluster", "The group zeta of the queue team-998 rejects messages");
-        assertThat(post("/queues/team-998/purge", "{\"group\":\"zeta\"}")).isEqualTo(200);
+        // The group a1 has reached the new limit too.
+        assertThat(post("/queues/team-998/purge", "{}")).isEqualTo(200);
         awaitNoFindingAbout("team-998");
     }
 
