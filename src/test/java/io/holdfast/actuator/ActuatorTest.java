@@ -185,7 +185,7 @@ class ActuatorTest {
 
         assertThat(components)
                 .containsExactlyInAnyOrder(
-                        "diskSpace", "engine", "livenessState", "ping", "raft", "readinessState", "ssl");
+                        "diagnosis", "diskSpace", "engine", "livenessState", "ping", "raft", "readinessState", "ssl");
     }
 
     @Test

@@ -30,6 +30,7 @@ class EveryOperationTest {
     /** The operations that are not restricted by rules: the cluster's state, the caller, and the caller's own sessions. */
     private static final Set<String> FOR_ALL = Set.of(
             "getCluster",
+            "getClusterDiagnosis",
             "getPlacement",
             "getCaller",
             "listSessions",
