@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /** A node on loopback that grants every lock by default, and whose responses a test can script. */
@@ -38,6 +39,17 @@ public final class FakeNode implements AutoCloseable {
 
         public String header(String name) {
             return headers.getOrDefault(name.toLowerCase(), "");
+        }
+
+        /** Returns a successful outcome for each settlement in the body. The client relies on getting one for each. */
+        public List<Map<String, String>> outcomes() {
+            return Stream.of(Settlement.Kind.values())
+                    .flatMap(kind -> json().list(kind.list).stream())
+                    .map(item -> item instanceof String receipt
+                            ? receipt
+                            : JsonObject.of(item).text("receipt"))
+                    .map(receipt -> Map.of("receipt", receipt, "outcome", "done"))
+                    .toList();
         }
     }
 
@@ -234,6 +246,9 @@ public final class FakeNode implements AutoCloseable {
         }
         if (matches(call, "/messages")) {
             return Answer.json(201, Map.of("id", "0-1"));
+        }
+        if (matches(call, "/settle")) {
+            return Answer.json(200, Map.of("outcomes", call.outcomes()));
         }
         if (call.target().contains("/schedules/")) {
             return Answer.json(200, Map.of("schedule", call.target().replaceAll(".*/", "")));

@@ -99,7 +99,6 @@ class QueueListenersTest {
     void start() throws IOException {
         node = new FakeNode();
         node.on("/receive", this::receive);
-        node.on("/settle", call -> Answer.json(200, Map.of("outcomes", List.of(Map.of("outcome", "done")))));
         application = new ApplicationContextRunner()
                 .withConfiguration(
                         AutoConfigurations.of(HoldfastAutoConfiguration.class, HoldfastQueueAutoConfiguration.class))

@@ -80,7 +80,7 @@ class ScheduleRouterTest {
                         .limit(max)
                         .filter(Objects::nonNull)
                         .toList();
-                return Answer.json(200, Map.of("messages", messages));
+                return Answer.json(200, Map.of("outcomes", call.outcomes(), "messages", messages));
             });
         }
     }
