@@ -43,6 +43,9 @@ public final class Prefetcher implements AutoCloseable {
     /** How long an acknowledgement and a receive wait for each other, in order to share a request. */
     private static final Duration LINGER = Duration.ofMillis(20);
 
+    /** How long the next receive waits for the threads that the previous one has served. */
+    private static final Duration RETURN_TIMEOUT = Duration.ofMillis(2);
+
     private final PrefetchSource source;
     private final BackgroundTasks background;
     private final Duration requestLimit;
@@ -53,6 +56,7 @@ public final class Prefetcher implements AutoCloseable {
 
     private final Mutex lock = new Mutex();
     private final Condition available = lock.newCondition();
+    private final Condition returned = lock.newCondition();
     private final Deque<List<ReceivedMessage>> waiting = new ArrayDeque<>();
     private final List<ReceivedMessage> processed = new ArrayList<>();
 
@@ -60,6 +64,10 @@ public final class Prefetcher implements AutoCloseable {
     private final CompletableFuture<Void> finished = new CompletableFuture<>();
 
     private int idleThreads;
+
+    /** The number of idle threads at which {@link #awaitReturn} ends. */
+    private int expectedThreads;
+
     private int requestedBatches;
     private int runningTasks;
     private boolean isAcknowledging;
@@ -149,6 +157,9 @@ public final class Prefetcher implements AutoCloseable {
         lock.lockInterruptibly();
         idleThreads++;
         try {
+            if (haveThreadsReturned()) {
+                returned.signalAll();
+            }
             isStalled &= System.nanoTime() - jobStartNanos.get() >= visibility.toNanos();
             var earlierFailure = failure;
             startReceives(false);
@@ -247,6 +258,15 @@ public final class Prefetcher implements AutoCloseable {
         return hasDemand() && !isStalled && failure == null && requestedBatches == 0 && 2 * freeBatches() >= capacity;
     }
 
+    /**
+     * Threads that become idle during a receive enlarge the next one, unless it is already of the maximum size. A slow
+     * cluster thus gets larger receives, and not more of them.
+     */
+    private boolean needsReceiveForIdleThreads() {
+        boolean areAllFull = batchSize > 1 || requestedBatches % MessageQueue.BATCH_MAX == 0;
+        return areAllFull && idleThreads > waiting.size() + requestedBatches;
+    }
+
     /** Receives run concurrently only for several idle threads, so a single thread gets the queue's order. */
     private void startReceives(boolean hasLingered) {
         var queue = source.queue();
@@ -254,7 +274,7 @@ public final class Prefetcher implements AutoCloseable {
             available.signalAll();
             return;
         }
-        while (idleThreads > waiting.size() + requestedBatches || (needsRefill() && (hasBacklog || hasLingered))) {
+        while (needsReceiveForIdleThreads() || (needsRefill() && (hasBacklog || hasLingered))) {
             int batches = batchSize == 1 ? Math.min(freeBatches(), MessageQueue.BATCH_MAX) : 1;
             var done = takeProcessed();
             var poll = failure == null ? POLL : RECOVERY_POLL;
@@ -383,7 +403,6 @@ public final class Prefetcher implements AutoCloseable {
     }
 
     private void onReceived(int batches, List<ReceivedMessage> messages) {
-        requestedBatches -= batches;
         failure = null;
         hasBacklog = messages.size() == batches * batchSize;
         for (int from = 0; from < messages.size(); from += batchSize) {
@@ -391,6 +410,30 @@ public final class Prefetcher implements AutoCloseable {
             visibility = messages.get(from).visibility();
             available.signal();
         }
+        if (idleThreads > 1 && messages.size() > batchSize) {
+            awaitReturn();
+        }
+        requestedBatches -= batches;
+    }
+
+    /**
+     * Gives quick jobs time to end, so that the next receive carries their acknowledgements and requests messages for all
+     * of their threads. Otherwise the first thread to return would start a small one. Releases the lock meanwhile.
+     */
+    private void awaitReturn() {
+        expectedThreads = idleThreads;
+        var timeout = Wait.of(RETURN_TIMEOUT);
+        try {
+            while (!haveThreadsReturned() && !timeout.isOver()) {
+                returned.awaitNanos(timeout.remainingNanos());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // the client is closing, which the next receive reports
+        }
+    }
+
+    private boolean haveThreadsReturned() {
+        return waiting.isEmpty() && idleThreads >= expectedThreads;
     }
 
     /** @param cause null if an idle thread only has to restore the queue */

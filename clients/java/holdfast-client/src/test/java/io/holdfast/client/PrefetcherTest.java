@@ -1,6 +1,7 @@
 package io.holdfast.client;
 
 import static io.holdfast.client.Waits.eventually;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -38,7 +39,7 @@ class PrefetcherTest extends FakeNodeFixture {
     void serveQueue() {
         jobs = holdfast.queue("jobs");
         node.on("/receive", call -> nextResponse());
-        node.on("/settle", call -> call.text().contains("\"receive\"") ? nextResponse() : Answer.json(200, Map.of()));
+        node.on("/settle", call -> call.text().contains("\"receive\"") ? nextResponse() : null);
     }
 
     private Answer nextResponse() {
@@ -109,6 +110,50 @@ class PrefetcherTest extends FakeNodeFixture {
             eventually(message::isSettled);
             assertEquals(1, node.calls("/receive").size());
             assertEquals(List.of(), node.calls("/settle"));
+        }
+    }
+
+    private List<Long> requestedCounts() {
+        return node.calls("/receive").stream()
+                .map(call -> call.json().number("max", 0))
+                .toList();
+    }
+
+    /** Starts threads that each take one message and never return, and waits until all of them are idle. */
+    private static CountDownLatch startIdleThreads(Prefetcher prefetcher, int count) {
+        var served = new CountDownLatch(count);
+        for (int i = 0; i < count; i++) {
+            var thread = new Thread(() -> {
+                assertDoesNotThrow(() -> prefetcher.receive(HOUR));
+                served.countDown();
+            });
+            thread.start();
+            eventually(() -> thread.getState() == Thread.State.TIMED_WAITING);
+        }
+        return served;
+    }
+
+    @Test
+    void threadsThatBecomeIdleDuringAReceiveEnlargeTheNextOne() {
+        var released = new CountDownLatch(1);
+        onReceive = () -> Waits.await(released);
+        deliver(message("a"), message("b"), message("c"));
+        try (var prefetcher = jobs.prefetch(2)) {
+            var served = startIdleThreads(prefetcher, 20);
+            released.countDown();
+            eventually(() -> served.getCount() == 17 && requestedCounts().size() > 1);
+            assertEquals(List.of(3L, 19L), requestedCounts().subList(0, 2));
+        }
+    }
+
+    @Test
+    void receiveOfTheMaximumSizeDoesNotDelayTheNextOne() {
+        var released = new CountDownLatch(1);
+        onReceive = () -> Waits.await(released);
+        try (var prefetcher = jobs.prefetch(200)) {
+            startIdleThreads(prefetcher, 101);
+            eventually(() -> requestedCounts().equals(List.of(100L, 100L)));
+            released.countDown();
         }
     }
 
