@@ -2,8 +2,10 @@ package io.holdfast.bench;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -96,7 +98,7 @@ final class Bench {
         try (var campaign = new Campaign(
                 options, backgroundLimit, results, run -> out.println(ResultTable.row(run)), this::remark)) {
             closeAtExit(campaign);
-            measure(campaign, comparisons);
+            measure(campaign, comparisons, file);
             isComplete = true;
         } catch (IOException e) { // the comparisons that have ended may have taken hours, so they are still written
             System.err.println("bench: " + e.getMessage());
@@ -105,7 +107,8 @@ final class Bench {
         return verdict(publish(file) && isComplete);
     }
 
-    private void measure(Campaign campaign, List<Comparison> comparisons) throws IOException, InterruptedException {
+    private void measure(Campaign campaign, List<Comparison> comparisons, ResultFile file)
+            throws IOException, InterruptedException {
         if (options.includes(ReportPart.WORKERS)) {
             WorkerLoad.installTools();
         }
@@ -113,6 +116,7 @@ final class Bench {
         for (int cluster = 1; cluster <= options.clusters(); cluster++) {
             for (var comparison : comparisons) {
                 compare(campaign, comparison, cluster);
+                write(file); // so that an interrupted run leaves what it has measured
                 // after the lock workload the JIT is warm, and the cluster has no queues or caches yet
                 var holdfast = campaign.running("holdfast");
                 if (options.measuresAll() && results.runs.size() == 1 && holdfast.isPresent()) {
@@ -121,8 +125,8 @@ final class Bench {
                 }
             }
             campaign.stopAll();
-            for (var system : IdleCost.systems(options)) {
-                campaign.measureIdle(system);
+            if (options.includes(ReportPart.IDLE)) {
+                campaign.measureIdle(IdleCost.systems(options));
             }
             if (options.includes(ReportPart.FAILOVER)) {
                 results.outages.addAll(new FailoverBench(options.forFailover(), out).run());
@@ -149,8 +153,6 @@ final class Bench {
     /** Prints and writes the results, and returns whether all are valid. */
     private boolean publish(ResultFile file) throws IOException {
         out.println("Versions: " + results.versions);
-        var resultFile = file.write(results.runs, results.versions, overhead, results.coldStarts);
-        out.println("Results: " + resultFile);
         overhead.ifPresent(it -> out.print("\n" + it.text()));
         if (options.hasParts() && options.measuresHoldfast()) {
             out.print("\n" + ResultTable.overview(results.runs));
@@ -161,11 +163,18 @@ final class Bench {
             out.println(warning);
             results.warnings.add(warning);
         }
+        write(file).forEach(path -> out.println("Results: " + path));
+        return invalid == 0 && overhead.map(Overhead::isValid).orElse(true);
+    }
+
+    /** Writes the results so far, and returns their files. */
+    private List<Path> write(ResultFile file) throws IOException {
+        var files = new ArrayList<>(List.of(file.write(results.runs, results.versions, overhead, results.coldStarts)));
         if (options.writesReport()) {
             var report = new Report(options, file.machine(), results, backgroundLimit.discardedRounds());
-            report.write(resultFile).forEach(path -> out.println("Report: " + path));
+            files.addAll(report.write(files.getFirst()));
         }
-        return invalid == 0 && overhead.map(Overhead::isValid).orElse(true);
+        return files;
     }
 
     private void remark(String text) {

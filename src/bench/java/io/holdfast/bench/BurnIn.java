@@ -11,10 +11,17 @@ import java.util.List;
  */
 final class BurnIn {
 
+    /** For a JVM that has just started. */
     static final Duration SLICE = Duration.ofSeconds(20);
+
+    /** For the first load of a primitive, on a JVM that has compiled its HTTP and consensus code. */
+    static final Duration NEW_PRIMITIVE_SLICE = Duration.ofSeconds(10);
 
     /** For a load whose code has mostly been compiled. */
     static final Duration SHORT_SLICE = Duration.ofSeconds(5);
+
+    /** For a load that the servers have already run, with other clients. */
+    static final Duration REPEATED_LOAD_SLICE = Duration.ofSeconds(2);
 
     /** The number of slices whose rates are averaged. */
     private static final int WINDOW = 3;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ final class Campaign implements AutoCloseable {
 
     static final Duration COLD_START = Duration.ofMinutes(1);
 
-    private static final Duration REST_SAMPLE = Duration.ofSeconds(2);
+    private static final Duration REST_SAMPLE = Duration.ofSeconds(1);
     private static final int REST_SAMPLES = 3;
 
     private final BenchOptions options;
@@ -117,12 +118,14 @@ final class Campaign implements AutoCloseable {
         return shares;
     }
 
-    /** Measures a fresh cluster while no other runs, and adds it to the results. */
-    void measureIdle(Contender system) throws IOException, InterruptedException {
+    /** Measures a fresh cluster of each system without load, all at the same time, and adds them to the results. */
+    void measureIdle(List<Contender> systems) throws IOException, InterruptedException {
         stopAll();
-        var cluster = start(system);
-        remarks.accept("measuring the idle nodes of " + system.name());
-        results.idleCosts.add(IdleCost.of(system.name(), cluster, IdleCost.time(options)));
+        for (var system : systems) {
+            start(system);
+        }
+        remarks.accept("measuring the idle nodes");
+        results.idleCosts.addAll(IdleCost.of(clusters, IdleCost.time(options)));
         stopAll();
     }
 
@@ -198,8 +201,7 @@ final class Campaign implements AutoCloseable {
                 measureFirstMinute(ColdStart.Cause.START, comparison, load);
             }
             remarks.accept("burning in " + name + " " + cluster.version());
-            boolean isCold = side.contender().runsOnJvm() && (isFresh || !comparison.isWarm());
-            if (!burnIn(load, comparison, isCold ? BurnIn.SLICE : BurnIn.SHORT_SLICE)) {
+            if (!burnIn(load, comparison, burnInSlice(comparison, side.contender(), isFresh))) {
                 var warning =
                         "The rate of " + name + " in \"" + comparison.name() + "\" was not level within --burn-in.";
                 remarks.accept(warning);
@@ -210,6 +212,14 @@ final class Campaign implements AutoCloseable {
             remarks.accept(name + " cannot be measured: " + e.getMessage());
             failures.put(name, "did not start: " + e.getMessage());
         }
+    }
+
+    /** Without a JVM on the servers, only the client's code has to be compiled. */
+    private static Duration burnInSlice(Comparison comparison, Contender system, boolean isFresh) {
+        if (system.runsOnJvm()) {
+            return isFresh ? BurnIn.SLICE : comparison.burnInSlice();
+        }
+        return isFresh ? BurnIn.SHORT_SLICE : Collections.min(List.of(BurnIn.SHORT_SLICE, comparison.burnInSlice()));
     }
 
     private Cluster start(Contender contender) throws IOException, InterruptedException {
@@ -236,7 +246,7 @@ final class Campaign implements AutoCloseable {
             throws IOException, InterruptedException {
         boolean isLevel = burnInWith(comparison.burnInClients(), load, slice);
         if (comparison.clients().contains(1) && comparison.burnInClients() > 1) {
-            isLevel &= burnInWith(1, load, BurnIn.SHORT_SLICE);
+            isLevel &= burnInWith(1, load, BurnIn.REPEATED_LOAD_SLICE);
         }
         return isLevel;
     }

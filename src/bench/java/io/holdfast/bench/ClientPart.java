@@ -1,6 +1,7 @@
 package io.holdfast.bench;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
  * each peer starts only once.
  */
 enum ClientPart {
-    LOCKS("lock cycles", "lock cycles", "cycles", 1, 16, 64, 256),
+    LOCKS("lock cycles", "lock cycles", "cycles", 1, 64),
     CONTENDED("one contended lock", "one contended lock", "grants", 16),
     MIX("cache with 90 % reads", "cache with 10 % writes", "calls", 64),
     MIX_COPIES("cache with 90 % reads, with client copies", "cache with 10 % writes and client copies", "calls", 64),
@@ -22,15 +23,15 @@ enum ClientPart {
     READ_MOSTLY_COPIES(
             "cache with 99 % reads, with client copies", "cache with 1 % writes and client copies", "calls", 64),
     READS("repeated reads in thousands, with client copies", "repeated `getReadOnly`", "k reads", 2),
-    MESSAGES("messages one by one", "single messages", "messages", 1, 16, 64),
-    PREFETCH("messages one by one, with prefetch", "single messages with prefetch", "messages", 16, 64),
+    MESSAGES("messages one by one", "single messages", "messages", 1, 64),
+    PREFETCH("messages one by one, with prefetch", "single messages with prefetch", "messages", 64),
     DELIVERY(
             "from send to consumer, at half the peer's highest rate",
             "half of the peer's highest rate",
             "messages",
             64),
     BATCHES("messages by 100", "messages by 100", "messages", 16),
-    TOPICS("publications to ten subscriptions", "publications to ten subscriptions", "messages", 16, 64);
+    TOPICS("publications to ten subscriptions", "publications to ten subscriptions", "messages", 64);
 
     private static final int BURN_IN_THREADS = 64;
 
@@ -101,20 +102,23 @@ enum ClientPart {
                 unit,
                 counts,
                 burnInThreads,
-                !isFirst || !runsNewCode(),
+                isFirst ? firstSlice() : BurnIn.REPEATED_LOAD_SLICE,
                 coldStart,
                 this == DELIVERY ? sides.reversed() : sides);
     }
 
-    /** Whether this is the first part that uses its primitive. */
-    private boolean runsNewCode() {
-        return this == LOCKS || this == MIX || this == MESSAGES || this == TOPICS;
+    private Duration firstSlice() {
+        return switch (this) {
+            case LOCKS, MIX, MESSAGES -> BurnIn.NEW_PRIMITIVE_SLICE;
+            case READ_MOSTLY, DELIVERY -> BurnIn.REPEATED_LOAD_SLICE;
+            default -> BurnIn.SHORT_SLICE;
+        };
     }
 
     private Stream<DrivenSystem> peers() {
         return switch (this) {
             case LOCKS, CONTENDED, MIX, MIX_COPIES -> Stream.of(DrivenSystem.ZOOKEEPER);
-            case READ_MOSTLY, READ_MOSTLY_COPIES -> Stream.of(DrivenSystem.ZOOKEEPER, DrivenSystem.REDIS);
+            case READ_MOSTLY, READ_MOSTLY_COPIES -> Stream.of(DrivenSystem.REDIS);
             case READS -> Stream.of(DrivenSystem.HAZELCAST);
             case MESSAGES, PREFETCH, DELIVERY, BATCHES, TOPICS -> Stream.of(DrivenSystem.RABBITMQ);
         };

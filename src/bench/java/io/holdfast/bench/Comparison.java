@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * One kind of load, and the systems that are measured under it.
  *
  * @param unit what is counted, in the plural
- * @param isWarm whether the load mostly runs code that earlier comparisons have run
+ * @param burnInSlice the slice of the {@link BurnIn} for a JVM that has run the earlier comparisons
  * @param coldStart whether Holdfast's first minutes after its start and after a leader change are measured
  */
 record Comparison(
@@ -21,7 +21,7 @@ record Comparison(
         String unit,
         List<Integer> clients,
         int burnInClients,
-        boolean isWarm,
+        Duration burnInSlice,
         boolean coldStart,
         List<Side> sides) {
 
@@ -31,7 +31,7 @@ record Comparison(
     private static final int BURN_IN_CLIENTS = 64;
 
     Comparison(String name, String unit, List<Integer> clients, int burnInClients, List<Side> sides) {
-        this(name, unit, clients, burnInClients, false, false, sides);
+        this(name, unit, clients, burnInClients, BurnIn.SLICE, false, sides);
     }
 
     /** Runs clients against a cluster. */
@@ -102,7 +102,7 @@ record Comparison(
         if (left.stream().map(Side::name).noneMatch(DrivenSystem::isPeer)) {
             left.removeIf(side -> side.name().equals(HOLDFAST_JAVA));
         }
-        return new Comparison(name, unit, clients, burnInClients, isWarm, coldStart, List.copyOf(left));
+        return new Comparison(name, unit, clients, burnInClients, burnInSlice, coldStart, List.copyOf(left));
     }
 
     private static Comparison locks(BenchOptions options) {

@@ -21,10 +21,10 @@ record Headline(String label, ClientPart part, int threads, String peer) {
         return label + ", " + ReportText.count(threads, "thread");
     }
 
-    /** Holdfast's rate divided by the peer's; empty if it was not measured with this many instances. */
+    /** Holdfast's adjusted rate divided by the peer's; empty if it was not measured with this many instances. */
     Optional<Double> ratio(Results results, int instances) {
         return new Ratios(results.of(part.comparisonName(instances)))
-                .holdfastTo(peer, threads, Ratios.Figure.CYCLES)
+                .holdfastTo(peer, threads, Ratios.Figure.ADJUSTED_CYCLES)
                 .map(Ratios.Ratio::median);
     }
 

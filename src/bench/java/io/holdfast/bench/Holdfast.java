@@ -78,8 +78,9 @@ record Holdfast(Options options) implements Contender {
             endpoints.add(Endpoint.loopback(ports[n]));
             members.add("n%d/127.0.0.1:%d/http://127.0.0.1:%d".formatted(n + 1, ports[NODES + n], ports[n]));
         }
+        var jar = extractJar(nodes.directory().resolve("app"));
         for (int n = 0; n < NODES; n++) {
-            var command = command(nodes, n + 1, ports[n], String.join(",", members));
+            var command = command(nodes, jar, n + 1, ports[n], String.join(",", members));
             command.addAll(settings);
             nodes.start("n" + (n + 1), command);
         }
@@ -89,7 +90,31 @@ record Holdfast(Options options) implements Contender {
         return endpoints;
     }
 
-    private List<String> command(Nodes nodes, int node, int port, String members) throws IOException {
+    /** Returns the jar to run. The image and the packages run it extracted too, because a node can otherwise stall. */
+    private Path extractJar(Path directory) throws IOException, InterruptedException {
+        var packaged = options.jar();
+        try (var jar = new JarFile(packaged.toFile())) {
+            if (jar.getEntry("BOOT-INF/") == null) {
+                return packaged;
+            }
+        }
+        var process = new ProcessBuilder(
+                        Programs.java(),
+                        "-Djarmode=tools",
+                        "-jar",
+                        packaged.toString(),
+                        "extract",
+                        "--destination",
+                        directory.toString())
+                .inheritIO()
+                .start();
+        if (process.waitFor() != 0) {
+            throw new IOException(packaged + " could not be extracted into " + directory);
+        }
+        return directory.resolve(packaged.getFileName());
+    }
+
+    private List<String> command(Nodes nodes, Path jar, int node, int port, String members) throws IOException {
         var command = new ArrayList<String>();
         command.add(Programs.java());
         if (!options.defaultGroups()) {
@@ -98,7 +123,7 @@ record Holdfast(Options options) implements Contender {
         }
         command.addAll(options.javaOptions());
         command.add("-jar");
-        command.add(options.jar().toAbsolutePath().toString());
+        command.add(jar.toAbsolutePath().toString());
         command.add("--server.address=127.0.0.1");
         command.add("--server.port=" + port);
         command.add("--holdfast.node.id=n" + node);

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
@@ -31,15 +34,31 @@ record IdleCost(String system, double residentMebibytes, double cores) {
         return options.measure().multipliedBy(MEASURE_FACTOR);
     }
 
-    static IdleCost of(String system, Cluster cluster, Duration time) throws IOException, InterruptedException {
+    /** @param clusters by the name of their system */
+    static List<IdleCost> of(Map<String, Cluster> clusters, Duration time) throws IOException, InterruptedException {
         Thread.sleep(time);
-        double share = CpuClock.sample(cluster.pids(), time).servers();
+        var before = new HashMap<String, Double>();
+        clusters.forEach((system, cluster) -> before.put(system, cpuSeconds(cluster)));
+        Thread.sleep(time);
+        var costs = new ArrayList<IdleCost>();
+        for (var entry : clusters.entrySet()) {
+            double used = cpuSeconds(entry.getValue()) - before.get(entry.getKey());
+            costs.add(of(entry.getKey(), entry.getValue(), used / time.toSeconds()));
+        }
+        return costs;
+    }
+
+    private static double cpuSeconds(Cluster cluster) {
+        return new CpuClock(cluster.pids()).read().servers();
+    }
+
+    private static IdleCost of(String system, Cluster cluster, double cores) throws IOException {
         double mebibytes = 0;
         for (long pid : cluster.pids()) {
             mebibytes += residentMebibytes(Files.readString(Path.of("/proc", Long.toString(pid), "status")));
         }
         int nodes = cluster.pids().size();
-        return new IdleCost(system, mebibytes / nodes, share * CpuClock.CORES / nodes);
+        return new IdleCost(system, mebibytes / nodes, cores / nodes);
     }
 
     /** @param status the content of {@code /proc/PID/status} */

@@ -17,6 +17,8 @@ record Ratios(List<Run> runs) {
     /** The compared figures, with their names in the results. */
     enum Figure {
         CYCLES("cycles/s"),
+        /** The rate divided by the share of the machine that the background load has left. */
+        ADJUSTED_CYCLES("adjusted rate"),
         P50("p50"),
         P99("p99"),
         CPU("CPU per cycle"),
@@ -35,6 +37,7 @@ record Ratios(List<Run> runs) {
         double of(Run run) {
             return switch (this) {
                 case CYCLES -> run.cyclesPerSecond();
+                case ADJUSTED_CYCLES -> run.cyclesPerSecond() / (1 - run.othersShare());
                 case P50 -> run.latencies().p50();
                 case P99 -> run.latencies().p99();
                 case CPU -> run.cpuSecondsPer1000();

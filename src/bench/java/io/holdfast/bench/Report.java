@@ -56,7 +56,7 @@ record Report(BenchOptions options, MachineDescription machine, Results results,
                     ./holdfast bench %s
 
                 A ratio is Holdfast's figure divided by the peer's in the same round. The tables give the median and the range
-                of %s of %d s on each of %s per system.
+                of %s of %d s on each of %s per system. Ratios of rates are adjusted for the background load.
                 %s
                 """,
                 count(machine.cores(), "core"),

@@ -181,7 +181,7 @@ record ReportTables(Results results, List<Integer> instances) {
     }
 
     private static String rateRatio(Ratios ratios, String peer, int threads) {
-        return ratios.holdfastTo(peer, threads, Ratios.Figure.CYCLES)
+        return ratios.holdfastTo(peer, threads, Ratios.Figure.ADJUSTED_CYCLES)
                 .map(it -> ReportText.withRange("%.2f", it.median(), it.lowest(), it.highest()))
                 .orElse("");
     }

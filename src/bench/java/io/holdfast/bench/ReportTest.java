@@ -24,6 +24,10 @@ class ReportTest {
 
     /** Adds a cluster with one round. */
     private void add(String name, int threads, long holdfastRate, String peer, long peerRate) {
+        add(name, run("holdfast", 1, threads, holdfastRate, 0.04), run(peer, 1, threads, peerRate, 0.04));
+    }
+
+    private void add(String name, Run holdfast, Run peer) {
         var comparison = results.runs.keySet().stream()
                 .filter(it -> it.name().equals(name))
                 .findFirst()
@@ -31,9 +35,7 @@ class ReportTest {
                         .filter(it -> it.name().equals(name))
                         .findFirst()
                         .orElseThrow());
-        results.add(
-                comparison,
-                List.of(run("holdfast", 1, threads, holdfastRate, 0.02), run(peer, 1, threads, peerRate, 0.04)));
+        results.add(comparison, List.of(holdfast, peer));
     }
 
     private String report() {
@@ -65,6 +67,16 @@ class ReportTest {
                         "| Holdfast | 10.0 ms |",
                         "| Locks, one thread | ZooKeeper | 0.5 |  |",
                         "| Cache with 10 % writes, 64 threads | ZooKeeper | 2.0 | 0.6 |");
+    }
+
+    @Test
+    void backgroundLoadDoesNotCountAgainstThePeer() {
+        add("lock cycles", run("holdfast", 1, 64, 1_000, 0), run("zookeeper", 1, 64, 800, 0.2));
+
+        assertThat(report().lines())
+                .contains(
+                        "| lock cycles, ZooKeeper | 64 | 1,000 | 1.00 (1.00–1.00) | 1.00 |  |  |  |",
+                        "| Locks, 64 threads | ZooKeeper | 1.0 |  |");
     }
 
     @Test

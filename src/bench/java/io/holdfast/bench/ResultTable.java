@@ -86,7 +86,7 @@ final class ResultTable {
         }
         var head = new StringBuilder("""
                 Holdfast / peer, of runs made one after the other with the same kind of client
-                (cycles/s: above 1 is better for Holdfast; the others: below 1 is better for Holdfast)
+                (rates: above 1 is better for Holdfast; the others: below 1 is better for Holdfast)
                 """);
         head.append(String.format(Locale.ROOT, "%-10s %-14s", "peer", "clients:"));
         counts.forEach(clients -> head.append(String.format(Locale.ROOT, " %18d", clients)));

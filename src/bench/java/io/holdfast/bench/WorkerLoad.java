@@ -55,7 +55,13 @@ final class WorkerLoad implements Comparison.Load {
                     .filter(side -> options.wants(side.name()));
             var clients = options.clientsOr(CONCURRENCY);
             return new Comparison(
-                    comparisonName(prefetch), "messages", clients, clients.getFirst(), true, false, sides.toList());
+                    comparisonName(prefetch),
+                    "messages",
+                    clients,
+                    clients.getFirst(),
+                    BurnIn.REPEATED_LOAD_SLICE,
+                    false,
+                    sides.toList());
         }
 
         private Comparison.Side side(BenchOptions options, Contender system, String client, int prefetch) {
