@@ -43,8 +43,8 @@ public final class Prefetcher implements AutoCloseable {
     /** How long an acknowledgement and a receive wait for each other, in order to share a request. */
     private static final Duration LINGER = Duration.ofMillis(20);
 
-    /** How long the next receive waits for the threads that the previous one has served. */
-    private static final Duration RETURN_TIMEOUT = Duration.ofMillis(2);
+    /** Threads whose jobs end within this time share their next receive. */
+    private static final Duration QUICK_JOB = Duration.ofMillis(2);
 
     private final PrefetchSource source;
     private final BackgroundTasks background;
@@ -160,9 +160,14 @@ public final class Prefetcher implements AutoCloseable {
             if (haveThreadsReturned()) {
                 returned.signalAll();
             }
-            isStalled &= System.nanoTime() - jobStartNanos.get() >= visibility.toNanos();
+            long jobNanos = System.nanoTime() - jobStartNanos.get();
+            isStalled &= jobNanos >= visibility.toNanos();
             var earlierFailure = failure;
-            startReceives(false);
+            if (joinsNextReceive(jobNanos)) {
+                startLingerTimer(); // in case the current receive is slow, or its response is lost
+            } else {
+                startReceives(false);
+            }
             startSettlements(false);
             while (waiting.isEmpty()
                     && !isStopped
@@ -259,12 +264,11 @@ public final class Prefetcher implements AutoCloseable {
     }
 
     /**
-     * Threads that become idle during a receive enlarge the next one, unless it is already of the maximum size. A slow
-     * cluster thus gets larger receives, and not more of them.
+     * Returns whether a thread should enlarge the next receive instead of starting one beside the current. After quick
+     * jobs, the number of requests limits the rate; after slow ones, the time that their threads wait.
      */
-    private boolean needsReceiveForIdleThreads() {
-        boolean areAllFull = batchSize > 1 || requestedBatches % MessageQueue.BATCH_MAX == 0;
-        return areAllFull && idleThreads > waiting.size() + requestedBatches;
+    private boolean joinsNextReceive(long jobNanos) {
+        return batchSize == 1 && requestedBatches > 0 && failure == null && jobNanos < QUICK_JOB.toNanos();
     }
 
     /** Receives run concurrently only for several idle threads, so a single thread gets the queue's order. */
@@ -274,7 +278,7 @@ public final class Prefetcher implements AutoCloseable {
             available.signalAll();
             return;
         }
-        while (needsReceiveForIdleThreads() || (needsRefill() && (hasBacklog || hasLingered))) {
+        while (idleThreads > waiting.size() + requestedBatches || (needsRefill() && (hasBacklog || hasLingered))) {
             int batches = batchSize == 1 ? Math.min(freeBatches(), MessageQueue.BATCH_MAX) : 1;
             var done = takeProcessed();
             var poll = failure == null ? POLL : RECOVERY_POLL;
@@ -422,7 +426,7 @@ public final class Prefetcher implements AutoCloseable {
      */
     private void awaitReturn() {
         expectedThreads = idleThreads;
-        var timeout = Wait.of(RETURN_TIMEOUT);
+        var timeout = Wait.of(QUICK_JOB);
         try {
             while (!haveThreadsReturned() && !timeout.isOver()) {
                 returned.awaitNanos(timeout.remainingNanos());

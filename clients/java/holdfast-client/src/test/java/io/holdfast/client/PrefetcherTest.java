@@ -113,47 +113,43 @@ class PrefetcherTest extends FakeNodeFixture {
         }
     }
 
-    private List<Long> requestedCounts() {
+    private long requestedMessages() {
         return node.calls("/receive").stream()
-                .map(call -> call.json().number("max", 0))
-                .toList();
+                .mapToLong(call -> call.json().number("max", 0))
+                .sum();
     }
 
-    /** Starts threads that each take one message and never return, and waits until all of them are idle. */
-    private static CountDownLatch startIdleThreads(Prefetcher prefetcher, int count) {
-        var served = new CountDownLatch(count);
+    /** Starts threads that each take one message. Their first call counts as the end of a quick job. */
+    private static void startIdleThreads(Prefetcher prefetcher, int count) {
         for (int i = 0; i < count; i++) {
-            var thread = new Thread(() -> {
-                assertDoesNotThrow(() -> prefetcher.receive(HOUR));
-                served.countDown();
-            });
-            thread.start();
-            eventually(() -> thread.getState() == Thread.State.TIMED_WAITING);
+            new Thread(() -> assertDoesNotThrow(() -> prefetcher.receive(HOUR))).start();
         }
-        return served;
     }
 
     @Test
-    void threadsThatBecomeIdleDuringAReceiveEnlargeTheNextOne() {
+    void receiveWithoutAResponseDoesNotBlockOtherThreads() {
         var released = new CountDownLatch(1);
         onReceive = () -> Waits.await(released);
-        deliver(message("a"), message("b"), message("c"));
         try (var prefetcher = jobs.prefetch(2)) {
-            var served = startIdleThreads(prefetcher, 20);
+            startIdleThreads(prefetcher, 20);
+            eventually(() -> requestedMessages() >= 20);
             released.countDown();
-            eventually(() -> served.getCount() == 17 && requestedCounts().size() > 1);
-            assertEquals(List.of(3L, 19L), requestedCounts().subList(0, 2));
         }
     }
 
     @Test
-    void receiveOfTheMaximumSizeDoesNotDelayTheNextOne() {
+    void threadsThatBecomeIdleDuringAReceiveShareTheNextOne() {
         var released = new CountDownLatch(1);
         onReceive = () -> Waits.await(released);
-        try (var prefetcher = jobs.prefetch(200)) {
-            startIdleThreads(prefetcher, 101);
-            eventually(() -> requestedCounts().equals(List.of(100L, 100L)));
+        try (var prefetcher = jobs.prefetch(1)) {
+            long began = System.nanoTime();
+            startIdleThreads(prefetcher, 60);
+            eventually(() -> requestedMessages() >= 60);
+            int receives = node.calls("/receive").size();
+            long millis = Duration.ofNanos(System.nanoTime() - began).toMillis();
             released.countDown();
+            // One may start every 20 ms. Without sharing, every second thread would start one.
+            assertTrue(receives <= 1 + millis / 20, receives + " receives in " + millis + " ms");
         }
     }
 
