@@ -20,6 +20,7 @@ final class Bench {
     private static final int USAGE_ERROR = 2;
     private static final int INTERRUPTED = 130;
 
+    private static final String UNFINISHED = "The run has not ended, so rounds and clusters are missing.";
     private static final Duration PAUSE_AFTER_DISCARD = Duration.ofSeconds(5);
 
     private final BenchOptions options;
@@ -98,7 +99,9 @@ final class Bench {
         try (var campaign = new Campaign(
                 options, backgroundLimit, results, run -> out.println(ResultTable.row(run)), this::remark)) {
             closeAtExit(campaign);
+            results.warnings.add(UNFINISHED);
             measure(campaign, comparisons, file);
+            results.warnings.remove(UNFINISHED);
             isComplete = true;
         } catch (IOException e) { // the comparisons that have ended may have taken hours, so they are still written
             System.err.println("bench: " + e.getMessage());
