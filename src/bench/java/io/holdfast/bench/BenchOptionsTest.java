@@ -45,7 +45,8 @@ class BenchOptionsTest {
 
         assertThat(Comparison.of(options))
                 .extracting(Comparison::clients, Comparison::coldStart)
-                .containsExactly(tuple(List.of(1, 64), true), tuple(List.of(64), false), tuple(List.of(16), false));
+                .containsExactly(
+                        tuple(List.of(1, 16, 64, 256), true), tuple(List.of(64), false), tuple(List.of(16), false));
         assertThat(options.holdfast().options().defaultGroups()).isTrue();
     }
 
@@ -133,7 +134,10 @@ class BenchOptionsTest {
 
         assertThat(Comparison.of(options))
                 .extracting(Comparison::clients, Comparison::coldStart)
-                .containsExactly(tuple(List.of(64), true), tuple(List.of(1, 64), false), tuple(List.of(2), false));
+                .containsExactly(
+                        tuple(List.of(16, 64, 256), true),
+                        tuple(List.of(1, 16, 64, 256), false),
+                        tuple(List.of(2), false));
     }
 
     @Test

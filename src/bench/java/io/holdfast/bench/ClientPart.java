@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * each peer starts only once.
  */
 enum ClientPart {
-    LOCKS("lock cycles", "lock cycles", "cycles", 1, 64),
+    LOCKS("lock cycles", "lock cycles", "cycles", 1, 16, 64, 256),
     CONTENDED("one contended lock", "one contended lock", "grants", 16),
     MIX("cache with 90 % reads", "cache with 10 % writes", "calls", 64),
     MIX_COPIES("cache with 90 % reads, with client copies", "cache with 10 % writes and client copies", "calls", 64),
@@ -23,15 +23,15 @@ enum ClientPart {
     READ_MOSTLY_COPIES(
             "cache with 99 % reads, with client copies", "cache with 1 % writes and client copies", "calls", 64),
     READS("repeated reads in thousands, with client copies", "repeated `getReadOnly`", "k reads", 2),
-    MESSAGES("messages one by one", "single messages", "messages", 1, 64),
-    PREFETCH("messages one by one, with prefetch", "single messages with prefetch", "messages", 64),
+    MESSAGES("messages one by one", "single messages", "messages", 1, 16, 64),
+    PREFETCH("messages one by one, with prefetch", "single messages with prefetch", "messages", 16, 64),
     DELIVERY(
             "from send to consumer, at half the peer's highest rate",
             "half of the peer's highest rate",
             "messages",
             64),
     BATCHES("messages by 100", "messages by 100", "messages", 16),
-    TOPICS("publications to ten subscriptions", "publications to ten subscriptions", "messages", 64);
+    TOPICS("publications to ten subscriptions", "publications to ten subscriptions", "messages", 16, 64);
 
     private static final int BURN_IN_THREADS = 64;
 
@@ -75,7 +75,7 @@ enum ClientPart {
     List<Comparison> comparisons(BenchOptions options) {
         var comparisons = new ArrayList<Comparison>();
         for (int instances : options.instances()) {
-            var counts = options.clientsOr(threads.toArray(Integer[]::new)).stream()
+            var counts = options.clientsOr(defaultThreads(options)).stream()
                     .filter(count -> count >= instances)
                     .toList();
             if (!counts.isEmpty()) {
@@ -83,6 +83,14 @@ enum ClientPart {
             }
         }
         return comparisons;
+    }
+
+    /** To save time, a report omits the other counts above one if the part has 64 threads. */
+    private Integer[] defaultThreads(BenchOptions options) {
+        boolean keepsAll = !options.writesReport() || !threads.contains(BURN_IN_THREADS);
+        return threads.stream()
+                .filter(count -> keepsAll || count == 1 || count == BURN_IN_THREADS)
+                .toArray(Integer[]::new);
     }
 
     private Comparison comparison(BenchOptions options, int instances, List<Integer> counts, boolean isFirst) {
@@ -118,7 +126,7 @@ enum ClientPart {
     private Stream<DrivenSystem> peers() {
         return switch (this) {
             case LOCKS, CONTENDED, MIX, MIX_COPIES -> Stream.of(DrivenSystem.ZOOKEEPER);
-            case READ_MOSTLY, READ_MOSTLY_COPIES -> Stream.of(DrivenSystem.REDIS);
+            case READ_MOSTLY, READ_MOSTLY_COPIES -> Stream.of(DrivenSystem.ZOOKEEPER, DrivenSystem.REDIS);
             case READS -> Stream.of(DrivenSystem.HAZELCAST);
             case MESSAGES, PREFETCH, DELIVERY, BATCHES, TOPICS -> Stream.of(DrivenSystem.RABBITMQ);
         };
