@@ -9,11 +9,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.catalina.LifecycleException;
 import org.apache.catalina.webresources.TomcatURLStreamHandlerFactory;
 import org.apache.ratis.util.ExitUtils;
 import org.springframework.boot.SpringApplication;
-import org.springframework.boot.context.logging.LoggingApplicationListener;
 import org.springframework.boot.tomcat.TomcatWebServer;
 import org.springframework.boot.web.server.servlet.context.AnnotationConfigServletWebServerApplicationContext;
 import org.springframework.context.Lifecycle;
@@ -21,6 +22,7 @@ import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.Resource;
+import org.springframework.core.type.classreading.MetadataReader;
 import org.springframework.core.type.classreading.SimpleMetadataReaderFactory;
 import org.springframework.web.context.support.StandardServletEnvironment;
 
@@ -36,6 +38,16 @@ final class NodeContext extends AnnotationConfigServletWebServerApplicationConte
     /** The results of component scans, by pattern. */
     private static final Map<String, Resource[]> CANDIDATES = new HashMap<>();
 
+    /** Parsed class files. Spring would discard them after each start. */
+    private static final Map<Resource, MetadataReader> CLASS_FILES = new ConcurrentHashMap<>() {
+        @Override
+        public void clear() {}
+    };
+
+    /** These would reset the logging and the reflection caches of all nodes. */
+    private static final Set<String> GLOBAL_LISTENERS =
+            Set.of("LoggingApplicationListener", "ClearCachesApplicationListener");
+
     static {
         TomcatURLStreamHandlerFactory.disable();
         ExitUtils.disableSystemExit();
@@ -44,6 +56,7 @@ final class NodeContext extends AnnotationConfigServletWebServerApplicationConte
     private volatile boolean crashed;
 
     private NodeContext(NodeRuntime runtime) {
+        super(new MemoizingBeanFactory());
         registerBean(NodeRuntime.class, () -> runtime);
         registerBean(LIFECYCLE_PROCESSOR_BEAN_NAME, CrashableLifecycle.class, CrashableLifecycle::new);
     }
@@ -64,7 +77,8 @@ final class NodeContext extends AnnotationConfigServletWebServerApplicationConte
         application.setApplicationContextFactory(_ -> new NodeContext(runtime));
         application.setRegisterShutdownHook(false);
         application.setListeners(application.getListeners().stream()
-                .filter(listener -> !(listener instanceof LoggingApplicationListener))
+                .filter(listener ->
+                        !GLOBAL_LISTENERS.contains(listener.getClass().getSimpleName()))
                 .toList());
         return (NodeContext) application.run(arguments.toArray(String[]::new));
     }
@@ -93,6 +107,16 @@ final class NodeContext extends AnnotationConfigServletWebServerApplicationConte
             return CANDIDATES.get(pattern);
         }
     }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public <T> Map<Resource, T> getResourceCache(Class<T> valueType) {
+        return valueType == MetadataReader.class ? (Map<Resource, T>) CLASS_FILES : super.getResourceCache(valueType);
+    }
+
+    /** Keeps the results of reflection for the next node. */
+    @Override
+    protected void resetCommonCaches() {}
 
     /** Breaks the connections of clients and peers, and stops Raft. The context must still be closed. */
     void crash(Runnable disconnectFromPeers) {
