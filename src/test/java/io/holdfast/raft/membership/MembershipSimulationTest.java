@@ -18,11 +18,11 @@ import org.slf4j.LoggerFactory;
 @Randomized
 class MembershipSimulationTest {
 
-    private static final Seeds SEEDS = Seeds.count(10_000).soak(200_000);
+    private static final Seeds SEEDS = Seeds.count(1_000).thorough(10_000).soak(200_000);
 
     /** The included seeds need a substitute for a failed node, in rare circumstances. */
     private static final Seeds LIVENESS_SEEDS =
-            Seeds.count(5_000).including(589, 5025, 14189).soak(200_000);
+            Seeds.count(500).including(589, 5025, 14189).thorough(5_000).soak(200_000);
 
     private static final Seeds LINK_SEEDS =
             Seeds.count(500).including(983, 1177, 1404, 1691, 2537, 3149, 3248, 3427, 3456);
