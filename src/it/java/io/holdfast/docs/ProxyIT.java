@@ -199,6 +199,11 @@ class ProxyIT {
 
     @Test
     void theConsoleAndSwaggerUiStayUnderThePrefix(@TempDir Path profile) throws Exception {
+        // Generating the document takes seconds of CPU time, for which a waiting page would compete.
+        for (int node = 1; node <= NODES; node++) {
+            var http = new Http(SharedCluster.launcher().httpPort(node));
+            assertThat(http.get("/v3/api-docs").status()).isEqualTo(200);
+        }
         try (var browser = Browser.startIfInstalled(profile)) {
             for (var at : proxyRoutes()
                     .filter(proxyRoute -> !proxyRoute.prefix().isEmpty())
