@@ -17,6 +17,8 @@ export HOLDFAST_DISPOSABLE_CACHE=$PWD/target/disposable-cache
 TEST_JVM="-XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m"
 # Otherwise the growth of the code cache triggers full collections, which pause embedded nodes.
 TEST_JVM+=" -XX:ReservedCodeCacheSize=240m -XX:SweeperThreshold=50"
+# These JVMs load thousands of classes each. The processes of nodes still verify their bytecode.
+TEST_JVM+=" -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
 if grep -qs '\[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then TEST_JVM+=" -XX:+UseTransparentHugePages"; fi
 export MAVEN_OPTS=${MAVEN_OPTS:-$TEST_JVM -XX:+UseParallelGC}
 

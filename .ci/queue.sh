@@ -3,6 +3,8 @@
 
 SLOTS=3
 JOB_SECONDS=2400
+BACKGROUND_SECONDS=5400
+BACKGROUND_NICENESS=10
 
 JOBS=()
 declare -A STAGE WIDTH LOCK NEEDS
@@ -23,14 +25,22 @@ select_job() { # job
 }
 
 # With a session for each job, Linux divides the processors evenly among the jobs, however many threads each has.
+# A niceness must therefore also be set for the session, in its autogroup. Background jobs reserve no ports.
 start_job() { # job
-  local first=10000
-  while [[ " ${port[*]} " = *" $first "* ]]; do first=$((first + 5000)); done
+  local first=10000 seconds=$JOB_SECONDS niceness=0
+  if [ "${WIDTH[$1]}" -eq 0 ]; then
+    seconds=$BACKGROUND_SECONDS niceness=$BACKGROUND_NICENESS
+  else
+    while [[ " ${port[*]} " = *" $first "* ]]; do first=$((first + 5000)); done
+    port[$1]=$first
+  fi
   mkdir "$CI_STATE/$1.nodes"
   # shellcheck disable=SC2016 # expanded by the inner shell
-  setsid timeout --kill-after=30 "$JOB_SECONDS" bash -c 'TIMEFORMAT="%0U %0S"; time .ci/job "$1" "$2" >"$0" 2>&1' \
+  setsid nice -n "$niceness" timeout --kill-after=30 "$seconds" bash -c '
+    nice 2>/dev/null >/proc/self/autogroup
+    TIMEFORMAT="%0U %0S"; time .ci/job "$1" "$2" >"$0" 2>&1' \
     "$CI_STATE/$1.log" "$1" "$first" </dev/null >"$CI_STATE/$1.cpu" 2>&1 &
-  state[$1]=running session[$1]=$! begun[$1]=$SECONDS port[$1]=$first
+  state[$1]=running session[$1]=$! begun[$1]=$SECONDS
   free_slots=$((free_slots - ${WIDTH[$1]}))
 }
 
@@ -53,6 +63,14 @@ is_lock_free() { # lock
   done
 }
 
+is_wide_job_running() {
+  local job
+  for job in "${!session[@]}"; do
+    [ "${WIDTH[$job]}" -le 1 ] || return 0
+  done
+  return 1
+}
+
 start_ready_jobs() {
   local job
   for job in "${JOBS[@]}"; do
@@ -60,8 +78,8 @@ start_ready_jobs() {
     is_lock_free "${LOCK[$job]}" || continue
     if [ "${WIDTH[$job]}" -le "$free_slots" ]; then
       start_job "$job"
-    elif [ $((free_slots + ${#session[@]})) -eq "$SLOTS" ]; then
-      # No wide job is running, so this one keeps the free slot; otherwise narrow jobs would always overtake it.
+    elif [ "${WIDTH[$job]}" -gt 1 ] && ! is_wide_job_running; then
+      # This job keeps the free slot; otherwise narrow jobs would always overtake it.
       return
     fi
   done

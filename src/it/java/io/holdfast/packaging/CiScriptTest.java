@@ -104,6 +104,23 @@ class CiScriptTest {
     }
 
     @Test
+    void backgroundJobTakesNoSlotAndHasALowerPriority() throws IOException {
+        var awaitAll = "; until [ $(ls niceness-* | wc -l) = 4 ]; do sleep 0.1; done";
+        for (var job : List.of("a", "b", "c")) {
+            define(job, "unit 1 -", "nice >niceness-" + job + awaitAll);
+        }
+        define("d", "unit 0 -", "nice >niceness-d" + awaitAll);
+
+        assertThat(run(".ci/run unit").exitCode()).isZero();
+        assertThat(nicenessOf("d")).isGreaterThan(nicenessOf("a"));
+    }
+
+    private int nicenessOf(String job) throws IOException {
+        var text = Files.readString(home.resolve("niceness-" + job));
+        return Integer.parseInt(text.strip());
+    }
+
+    @Test
     void jobsWithTheSameLockDoNotOverlap() throws IOException {
         for (var job : List.of("a", "b")) {
             define(job, "unit 1 network", "mkdir busy && sleep 0.5 && rmdir busy");
