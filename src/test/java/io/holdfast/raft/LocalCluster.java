@@ -373,6 +373,18 @@ final class LocalCluster implements AutoCloseable {
             join(node);
             awaitReady(node);
         }
+        awaitEndOfMemberChanges(running());
+    }
+
+    /** Until a change of members is complete, a group also needs a majority of its previous members. */
+    void awaitEndOfMemberChanges(Collection<String> observers) {
+        Eventually.until(
+                () -> observers.stream()
+                        .flatMap(node -> raftNode(node).groups().stream())
+                        .map(LocalGroup::division)
+                        .allMatch(replica -> replica == null
+                                || replica.getRaftConf().getPreviousPeers().isEmpty()),
+                () -> "a change of members does not finish: " + describe());
     }
 
     /** Makes the nodes of this cluster join another one. */

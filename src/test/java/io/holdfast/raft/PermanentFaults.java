@@ -6,7 +6,6 @@ import io.holdfast.cluster.MembershipState;
 import io.holdfast.nodes.NodeCommand.Cause;
 import io.holdfast.nodes.NodeCommand.Retire;
 import io.holdfast.nodes.NodeResult;
-import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.testing.Eventually;
 import java.io.IOException;
 import java.time.Duration;
@@ -136,14 +135,7 @@ final class PermanentFaults {
         awaitMembers(
                 "no majority on " + inside,
                 members -> 2 * members.stream().filter(inside::contains).count() > members.size());
-        // Until a change of members is complete, a group also needs a majority of its previous members.
-        Eventually.until(
-                () -> inside.stream()
-                        .flatMap(node -> cluster.raftNode(node).groups().stream())
-                        .map(LocalGroup::division)
-                        .allMatch(replica -> replica == null
-                                || replica.getRaftConf().getPreviousPeers().isEmpty()),
-                () -> "a change of members does not finish: " + cluster.leader().view());
+        cluster.awaitEndOfMemberChanges(inside);
     }
 
     /** Provides the member without which the majority would depend on the leaving node. */
