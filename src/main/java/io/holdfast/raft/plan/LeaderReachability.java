@@ -30,6 +30,7 @@ final class LeaderReachability {
                 .filter(peer -> links.hasMajority(peer.node(), group.nodes()))
                 .filter(peer -> !isServing
                         || (!view.links().declining().contains(peer.node())
+                                && !view.links().hasSuspectedLink(peer.node())
                                 && !group.lags(peer)
                                 && !timers.hasDeclined(peer.node(), view.nowMillis())))
                 .toList();

@@ -60,6 +60,12 @@ public record Reachability(
                 new LinkMatrix(nodes, blocked), declines.collect(toSet()), Map.copyOf(suspects), Map.copyOf(memory));
     }
 
+    /** Whether a link from or to the node awaits confirmation. Such a node may be less connected than the matrix says. */
+    boolean hasSuspectedLink(String node) {
+        return suspected.keySet().stream()
+                .anyMatch(link -> link.from().equals(node) || link.to().equals(node));
+    }
+
     /** The matrix in which the recently blocked links are still blocked. It does not change while a link flaps. */
     public LinkMatrix recent() {
         return new LinkMatrix(current.nodes(), remembered.keySet());

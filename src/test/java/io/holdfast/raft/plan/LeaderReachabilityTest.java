@@ -83,7 +83,8 @@ class LeaderReachabilityTest {
 
     @Test
     void flappingLinkStopsMovingLeaders() {
-        Seeds.count(60).thorough(600).soak(10_000).forEach(seed -> {
+        // With the included seed, the link reveals an otherwise isolated node too briefly to confirm its other links.
+        Seeds.count(60).thorough(600).soak(10_000).including(28_295_193).forEach(seed -> {
             var random = new Random(seed);
             var cluster = new LinkedCluster(seed % 2 == 0 ? 3 : 5, random);
             var down = outsideAMajority(cluster, random);
@@ -103,6 +104,23 @@ class LeaderReachabilityTest {
 
             assertThat(lateTransfers).as("%s", cluster).isZero();
         });
+    }
+
+    @Test
+    void unconfirmedLinksBetweenOtherNodesDoNotDelayATransfer() {
+        var cluster = new LinkedCluster(5, new Random(1));
+        var permanent = new Link("n1", "n3");
+        cluster.run(ROUNDS_TO_SETTLE);
+        cluster.declining.addAll(List.of("n2", "n4", "n5"));
+        cluster.block(Set.of(permanent));
+        cluster.run(ROUNDS_TO_SERVE);
+        assertThat(cluster.leaders()).containsAnyOf("n1", "n3");
+
+        cluster.declining.clear();
+        cluster.block(Set.of(permanent, new Link("n4", "n5")));
+        cluster.run(Reachability.ROUNDS_TO_CONFIRM - 1);
+
+        assertThat(cluster.leaders()).doesNotContain("n1", "n3");
     }
 
     @Test
