@@ -223,6 +223,7 @@ final class LocalCluster implements AutoCloseable {
                                                 .size()
                                         == nodes.size()),
                 this::describe);
+        awaitEndOfMemberChanges(running());
     }
 
     /** Waits until the failure detector of each running node considers all the others alive. */
