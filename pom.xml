@@ -79,6 +79,7 @@
         <system-tests.skip>true</system-tests.skip>
         <processes.skip>true</processes.skip>
         <containers.skip>true</containers.skip>
+        <test.heap>2g</test.heap>
         <test.huge-pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.huge-pages>
         <!-- Concurrent tests share these pools, and one test must not occupy all of their threads. -->
         <test.pools>-Djdk.virtualThreadScheduler.parallelism=8 -Djava.util.concurrent.ForkJoinPool.common.parallelism=8</test.pools>
@@ -441,7 +442,7 @@
                     <!-- C1 only: halves the CPU time of controller tests, and does not slow the simulation. -->
                     <!-- With the default room for code and classes, the JVM collects the whole heap again and again. -->
                     <!-- Full collections leave no garbage in place, so that UsedHeap needs fewer of them. -->
-                    <argLine>@{argLine} -Dholdfast.test-process=${surefire.forkNumber} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.huge-pages} ${test.pools} -Xms1g -Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:MarkSweepAlwaysCompactCount=1</argLine>
+                    <argLine>@{argLine} -Dholdfast.test-process=${surefire.forkNumber} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.huge-pages} ${test.pools} -Xms1g -Xmx${test.heap} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:MarkSweepAlwaysCompactCount=1</argLine>
                     <trimStackTrace>false</trimStackTrace>
                     <systemPropertyVariables>
                         <holdfast.soak>${holdfast.soak}</holdfast.soak>
@@ -724,6 +725,8 @@
             <id>soak</id>
             <properties>
                 <test.excluded-tags/>
+                <!-- ModelTest then searches up to 30 million states. -->
+                <test.heap>10g</test.heap>
                 <holdfast.soak>true</holdfast.soak>
                 <holdfast.thorough>true</holdfast.thorough>
             </properties>
