@@ -1,12 +1,17 @@
 package io.holdfast.harness;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
+import org.springframework.util.StringUtils;
 
 /** Finds the process that opened a local TCP connection, using /proc on Linux. */
 final class SocketOwners {
@@ -18,6 +23,11 @@ final class SocketOwners {
     private static final int REMOTE_COLUMN = 2;
     private static final int INODE_COLUMN = 9;
 
+    /** The state of thousands of rows after a load test. They have no owner, and are not worth parsing. */
+    private static final String TIME_WAIT = " 06 ";
+
+    private record Connection(int localPort, int remotePort) {}
+
     private SocketOwners() {}
 
     static boolean supported() {
@@ -26,7 +36,7 @@ final class SocketOwners {
 
     /** Finds which of the given processes owns the connection from the local port to the remote port. */
     static Optional<String> ownerOf(int localPort, int remotePort, Map<String, Long> pids) {
-        var inode = pids.isEmpty() ? OptionalLong.empty() : inode(localPort, remotePort);
+        var inode = pids.isEmpty() ? OptionalLong.empty() : inode(new Connection(localPort, remotePort));
         if (inode.isEmpty()) {
             return Optional.empty();
         }
@@ -36,47 +46,66 @@ final class SocketOwners {
                 .findFirst();
     }
 
-    private static OptionalLong inode(int localPort, int remotePort) {
+    private static OptionalLong inode(Connection connection) {
         long now = System.nanoTime();
-        var local = ":%04X".formatted(localPort);
-        var remote = ":%04X".formatted(remotePort);
-        return TABLES.stream()
-                .flatMap(table -> table.rowsSince(now).stream())
-                .filter(row -> row.contains(remote)) // skip the thousands of unrelated sockets
-                .map(row -> row.strip().split("\\s+"))
-                .filter(row -> row.length > INODE_COLUMN
-                        && row[LOCAL_COLUMN].endsWith(local)
-                        && row[REMOTE_COLUMN].endsWith(remote))
-                .mapToLong(row -> Long.parseLong(row[INODE_COLUMN]))
-                .filter(inode -> inode != 0)
-                .findFirst();
+        for (var table : TABLES) {
+            if (table.inodesSince(now).get(connection) instanceof Long inode) {
+                return OptionalLong.of(inode);
+            }
+        }
+        return OptionalLong.empty();
     }
 
     /**
-     * A socket table whose concurrent readers share one read. Each vote request opens a connection, so with a read for
-     * each, a busy machine delays the votes past their timeout, and the elections never end.
+     * A socket table whose concurrent readers share one read and its index. Each vote request opens a connection, and
+     * each waiting connection adds rows. With a scan for each, a busy machine delays the votes past their timeout, the
+     * retries enlarge the table, and the elections never end.
      */
     private static final class Table {
 
         private final Path file;
-        private List<String> rows = List.of();
+
+        /** Fair, so that all readers that waited for a read use it before the next one begins. */
+        private final Lock lock = new ReentrantLock(true);
+
+        private Map<Connection, Long> inodes = Map.of();
         private long readNanos = System.nanoTime();
 
         Table(String file) {
             this.file = Path.of(file);
         }
 
-        /** Returns the rows of a read that began after the given time. */
-        synchronized List<String> rowsSince(long nanos) {
-            if (readNanos - nanos <= 0) {
-                readNanos = System.nanoTime();
-                try {
-                    rows = Files.readAllLines(file);
-                } catch (IOException _) {
-                    rows = List.of();
+        /** Returns the open sockets of a read that began after the given time. */
+        Map<Connection, Long> inodesSince(long nanos) {
+            lock.lock();
+            try {
+                if (readNanos - nanos <= 0) {
+                    readNanos = System.nanoTime();
+                    inodes = read();
                 }
+                return inodes;
+            } finally {
+                lock.unlock();
             }
-            return rows;
+        }
+
+        private Map<Connection, Long> read() {
+            try (var rows = Files.lines(file)) {
+                return rows.skip(1) // the header
+                        .filter(row -> !row.contains(TIME_WAIT))
+                        .map(row -> StringUtils.tokenizeToStringArray(row, " "))
+                        .filter(row -> row.length > INODE_COLUMN && !row[INODE_COLUMN].equals("0"))
+                        .collect(Collectors.toMap(
+                                row -> new Connection(port(row[LOCAL_COLUMN]), port(row[REMOTE_COLUMN])),
+                                row -> Long.parseLong(row[INODE_COLUMN]),
+                                (first, _) -> first));
+            } catch (IOException | UncheckedIOException _) {
+                return Map.of();
+            }
+        }
+
+        private static int port(String address) {
+            return Integer.parseInt(address.substring(address.indexOf(':') + 1), 16);
         }
     }
 
