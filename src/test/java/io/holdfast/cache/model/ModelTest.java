@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks that every run within the bounds satisfies all invariants, and that each rule is necessary: without it, some
- * run has a client-visible violation. Larger bounds are searched with {@code -Dholdfast.soak=true}.
+ * run has a client-visible violation. Larger bounds are searched with {@code -Psoak}.
  */
 @Slow
 class ModelTest {
