@@ -44,7 +44,7 @@ has_backlog() { # node
 tour_queue() {
   local abandoned
   narrate "Three producers send orders at the same time, each to a different node. The queue has three shards.
-Messages are stored on the nodes' disks. They can also be mirrored to Redis: docs/reference/queue.md#the-mirror-in-redis"
+Messages are stored on the nodes' disks. They can also be mirrored to Redis: docs/reference/queue-mirror.md"
   SHOWN=queue api n1 PUT /queues/orders '{"shards":3,"visibility":"1m"}'
   require_response '20[01]'
   send_backlog

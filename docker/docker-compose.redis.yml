@@ -1,5 +1,5 @@
 # Adds a Redis to docker-compose.yml. Only the nodes can reach it, and they report it in /actuator/health. It mirrors queues
-# (docs/reference/queue.md) and can back caches (docs/reference/cache.md). It is optional: neither the guarantees nor a
+# (docs/reference/queue-mirror.md) and can back caches (docs/reference/cache.md). It is optional: neither the guarantees nor a
 # node's readiness depend on it.
 #
 #   docker compose -f docker/docker-compose.yml -f docker/docker-compose.redis.yml -p holdfast up -d

@@ -78,7 +78,8 @@ class MarkdownPagesTest {
     }
 
     @Test
-    void documentationPathsInSourcesResolve() throws IOException {
+    void documentationPathsInSourcesAndReleasesResolve() throws IOException {
+        assertThat(files).contains(Path.of("src/test/resources/documentation/released-links.txt"));
         var broken = new ArrayList<String>();
         for (var file : files) {
             // This charset can decode binary files too.
