@@ -80,7 +80,7 @@ class BacklogTrial {
                     api.post(NODE, path + "/receive", Map.of("max", BATCH)).path("messages");
             assertThat(messages).as("%s after %d of %d", path, received, sent).isNotEmpty();
             messages.forEach(
-                    message -> assertThat(message.path("text").asString()).isEqualTo(text(received++)));
+                    message -> assertThat(message.path("body").asString()).isEqualTo(text(received++)));
             api.post(NODE, path + "/settle", Map.of("acks", messages.findValuesAsString("receipt")));
         }
 
