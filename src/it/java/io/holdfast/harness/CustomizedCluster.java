@@ -38,6 +38,7 @@ public final class CustomizedCluster {
                 .with("server.servlet.context-path", CONTEXT_PATH)
                 .with("server.compression.enabled", true)
                 .with("server.compression.min-response-size", "1B")
+                .with("management.server.address", "127.0.0.1")
                 .with("management.endpoints.web.base-path", "/manage")
                 .with("spring.main.lazy-initialization", true)
                 .with("spring.main.cloud-platform", "kubernetes")

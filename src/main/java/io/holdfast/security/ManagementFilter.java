@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Protects every path that is neither in the API nor a public page. Health is public, and some of Actuator's endpoints
- * are open to readers; any other path needs an operator without rules. The framework decides who sees health details,
- * by the principal and role that this filter provides.
+ * are open to readers or to all operators; any other path needs an operator without rules. The framework decides who
+ * sees health details, by the principal and role that this filter provides.
  */
 final class ManagementFilter extends HttpFilter {
 
@@ -63,7 +63,9 @@ final class ManagementFilter extends HttpFilter {
             }
             case "prometheus", "metrics" -> requireAllMetrics(caller);
             case ActuatorPaths.INDEX, "info", "raft" -> AccessCheck.refuseMetricsRole(caller);
-            case "sbom" -> caller.require(AccessRole.OPERATOR);
+            // Unlike a heap dump or the environment, these reveal neither secrets nor other tenants' data.
+            case "sbom", "loggers", "beans", "conditions", "mappings", "scheduledtasks" ->
+                caller.require(AccessRole.OPERATOR);
             case null, default -> {
                 caller.require(AccessRole.OPERATOR);
                 if (!caller.access().isEverywhere()) {

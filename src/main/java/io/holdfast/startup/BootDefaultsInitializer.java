@@ -6,6 +6,7 @@ import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 
 /** Replaces the defaults of Spring Boot that do not suit a node, and that {@code application.yaml} cannot change. */
@@ -15,7 +16,7 @@ final class BootDefaultsInitializer implements ApplicationContextInitializer<Con
     public void initialize(ConfigurableApplicationContext context) {
         var environment = context.getEnvironment();
         // A management port would listen on all interfaces. Without such a port, Boot rejects this property.
-        if (ManagementPortType.get(environment) == ManagementPortType.DIFFERENT) {
+        if (ManagementPortType.get(environment) == ManagementPortType.DIFFERENT && !isProtected(environment)) {
             environment
                     .getPropertySources()
                     .addLast(new MapPropertySource(
@@ -26,5 +27,11 @@ final class BootDefaultsInitializer implements ApplicationContextInitializer<Con
                 (_, definition, _) -> definition instanceof AnnotatedBeanDefinition declared
                         && declared.getMetadata().getClassName().startsWith("io.holdfast.");
         context.getBeanFactory().registerSingleton("eagerBeans", ownBeans);
+    }
+
+    /** Whether the node is allowed to serve other hosts, which may then rely on its management port. */
+    private static boolean isProtected(Environment environment) {
+        return "required".equalsIgnoreCase(environment.getProperty("holdfast.security.authentication"))
+                || environment.getProperty("holdfast.security.trusted-network", Boolean.class, false);
     }
 }

@@ -63,6 +63,7 @@ class EveryPathTest {
         return application.run(
                 "--server.port=0",
                 "--management.server.port=" + managementPort,
+                managementPort.isEmpty() ? "--server.address=127.0.0.1" : "--management.server.address=127.0.0.1",
                 "--management.endpoints.web.base-path=" + base,
                 "--management.endpoints.web.path-mapping.health=up",
                 "--management.endpoints.web.path-mapping.prometheus=up/scrape",
@@ -120,7 +121,14 @@ class EveryPathTest {
             case "/up", "/up/x" -> EVERYONE;
             case "/up/scrape", "/metrics", "/metrics/x" -> List.of("metrics", "reader", "writer", "operator", "admin");
             case "", "/", "/info", "/raft" -> EVERYONE.subList(2, EVERYONE.size());
-            case "/sbom", "/sbom/x" -> List.of("operator queue:t.", "operator", "admin");
+            case "/sbom",
+                    "/sbom/x",
+                    "/loggers",
+                    "/loggers/x",
+                    "/beans",
+                    "/conditions",
+                    "/mappings",
+                    "/scheduledtasks" -> List.of("operator queue:t.", "operator", "admin");
             default -> List.of("operator", "admin");
         };
     }
