@@ -23,6 +23,9 @@ public record Finding(
     /** The aspect of a problem that has a status of 500 or more. */
     public static final String SERVER_ERROR = "server-error";
 
+    /** Begins the aspect of a setting that is only a risk, and that {@code doctor} accepted in earlier releases. */
+    public static final String BOOT_SETTING = "the Spring Boot property ";
+
     public Finding(FindingCode code, FindingSubject subject, String summary, String remedy) {
         this(code, subject, summary, remedy, List.of(), "", 0);
     }
@@ -55,7 +58,10 @@ public record Finding(
 
     /** Whether {@code holdfast doctor} exits with 1. */
     public boolean failsDoctor() {
-        return code.failsDoctor()
-                || (code == FindingCode.REQUESTS_FAILING && subject.aspect().equals(SERVER_ERROR));
+        return switch (code) {
+            case REQUESTS_FAILING -> subject.aspect().equals(SERVER_ERROR);
+            case SETTING_INVALID -> !subject.aspect().startsWith(BOOT_SETTING);
+            default -> code.failsDoctor();
+        };
     }
 }

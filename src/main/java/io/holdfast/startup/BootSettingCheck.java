@@ -1,5 +1,6 @@
 package io.holdfast.startup;
 
+import io.holdfast.diagnosis.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +93,8 @@ final class BootSettingCheck {
                                     binder.bind(name, Bindable.listOf(String.class))
                                             .orElseGet(List::of));
                             if (!rule.safe().matcher(value).matches()) {
-                                errors.add("%s=%s %s; remove it".formatted(name, value, rule.effect()));
+                                errors.add(Finding.BOOT_SETTING
+                                        + "%s=%s %s; remove it".formatted(name, value, rule.effect()));
                             }
                         }));
         return errors;

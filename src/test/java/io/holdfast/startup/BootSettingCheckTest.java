@@ -3,6 +3,9 @@ package io.holdfast.startup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.SettingErrors;
+import io.holdfast.cluster.SurveyFindings;
+import io.holdfast.diagnosis.Finding;
+import io.holdfast.diagnosis.FindingCode;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
@@ -35,12 +38,23 @@ class BootSettingCheckTest {
         assertThat(errors(Type.MAP, setting))
                 .singleElement()
                 .asString()
-                .startsWith(setting)
+                .contains(setting)
                 .endsWith("; remove it");
         assertThat(errors(
                         Type.SYSTEM_ENVIRONMENT,
                         setting.toUpperCase(Locale.ROOT).replaceAll("[.-](?=.*=)", "_")))
                 .hasSize(1);
+    }
+
+    @Test
+    void doctorOnlyWarnsAboutASettingThatEarlierReleasesAccepted() {
+        assertThat(SurveyFindings.ofSettings("n1", errors(Type.MAP, "server.shutdown=immediate")))
+                .singleElement()
+                .returns(FindingCode.SETTING_INVALID, Finding::code)
+                .returns(false, Finding::failsDoctor);
+        assertThat(SurveyFindings.ofSettings("n1", List.of("holdfast.rooting is unknown")))
+                .singleElement()
+                .returns(true, Finding::failsDoctor);
     }
 
     @Test
