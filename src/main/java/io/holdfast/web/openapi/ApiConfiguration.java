@@ -13,6 +13,8 @@ import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
+import org.springframework.web.servlet.LocaleResolver;
+import org.springframework.web.servlet.i18n.FixedLocaleResolver;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Configures the OpenAPI document and Swagger UI. */
@@ -47,6 +49,12 @@ class ApiConfiguration {
         var filter = new FilterRegistrationBean<>(new ServerUrlFilter());
         filter.addUrlPatterns(pages.document(), pages.document() + ".yaml");
         return filter;
+    }
+
+    /** Otherwise springdoc generates and keeps a copy of the document for each {@code Accept-Language}. */
+    @Bean
+    LocaleResolver localeResolver() {
+        return new FixedLocaleResolver();
     }
 
     @Bean

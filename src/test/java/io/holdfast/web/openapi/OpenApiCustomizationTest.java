@@ -12,10 +12,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.springdoc.core.service.OpenAPIService;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import tools.jackson.databind.JsonNode;
 
@@ -99,6 +102,15 @@ class OpenApiCustomizationTest {
 
         assertThat(codes).contains("not-leader", "lock-held", "session-gone", "outcome-unknown");
         assertThat(titles).hasSameSizeAs(codes);
+    }
+
+    @Test
+    void documentIsNotGeneratedAgainForAnotherLanguage(@Autowired OpenAPIService generator) {
+        assertThat(http.get("/v3/api-docs", "Accept-Language", "eo").json()).isEqualTo(document);
+
+        assertThat(Stream.of(Locale.getDefault(), Locale.of("eo")))
+                .filteredOn(locale -> generator.getCachedOpenAPI(locale) != null)
+                .containsExactly(Locale.getDefault());
     }
 
     @Test
