@@ -96,6 +96,20 @@ class LauncherTest {
         assertThat(up.output()).contains("must be built (there is none yet)");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "SERVER_SERVLET_CONTEXT_PATH=/hf, unset SERVER_SERVLET_CONTEXT_PATH",
+        "MANAGEMENT_ENDPOINTS_WEB_BASEPATH=/, unset MANAGEMENT_ENDPOINTS_WEB_BASEPATH",
+        "MANAGEMENT_SERVER_PORT=9, unset MANAGEMENT_SERVER_PORT",
+        "SERVER_SERVLET_CONTEXTPATH=/ MANAGEMENT_ENDPOINTS_WEB_BASE_PATH=/actuator, must be built"
+    })
+    void movedEndpointsAreRefusedBeforeTheBuild(String variables, String message) {
+        var up = launcher.shell(TIMEOUT, variables + " ./holdfast up");
+
+        assertThat(up.exitCode()).isEqualTo(1);
+        assertThat(up.output()).contains(message);
+    }
+
     @Test
     void failedBuildReportsTheCause() throws IOException {
         var wrapper = Files.writeString(home.resolve("mvnw"), """
