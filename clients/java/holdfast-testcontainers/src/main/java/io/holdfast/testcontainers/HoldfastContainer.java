@@ -21,7 +21,8 @@ public final class HoldfastContainer extends GenericContainer<HoldfastContainer>
         super(image);
         withEnv("HOLDFAST_SECURITY_TRUSTED_NETWORK", "true");
         withExposedPorts(PORT);
-        waitingFor(Wait.forHttp("/actuator/health/readiness").forPort(PORT).withStartupTimeout(START_LIMIT));
+        // Unlike the paths of Actuator, this one depends neither on its base path nor on a management port.
+        waitingFor(Wait.forHttp("/readyz").forPort(PORT).withStartupTimeout(START_LIMIT));
     }
 
     /** Returns the URL of the node as seen from the host, such as {@code http://localhost:32768}. */
