@@ -3,6 +3,7 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"log"
 	"net/http"
@@ -34,5 +35,15 @@ func main() {
 	must(client.QueuesAPI.DefineQueue(ctx, name).DefineQueueRequest(holdfast.DefineQueueRequest{}).Execute())
 	must(client.QueuesAPI.SendMessage(ctx, name).Body(map[string]any{"to": "Zoë"}).Execute())
 	stats := must(client.QueuesAPI.GetQueueStats(ctx, name).Execute())
+
+	// A later release may add fields to any response.
+	stats.AdditionalProperties["addedLater"] = true
+	later, err := json.Marshal(stats)
+	if err == nil {
+		err = json.Unmarshal(later, stats)
+	}
+	if err != nil {
+		log.Panic(err)
+	}
 	fmt.Println(hold.GetState(), stats.GetReady())
 }

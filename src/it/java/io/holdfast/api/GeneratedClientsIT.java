@@ -119,15 +119,15 @@ class GeneratedClientsIT {
         }
     }
 
-    /** Runs the command of the manual. Responses have gained fields since the release whose document it gets. */
+    /** Runs the command of the manual. */
     @Test
-    void goClientOfAnEarlierReleaseWorksAgainstAFollower() throws Exception {
+    void goClientOfThePreviousReleaseWorksAgainstAFollower() throws Exception {
         new Tool("go").isNeeded();
         assumeTrue(
                 "required".equals(System.getProperty("holdfast.validator")) || Files.exists(VALIDATOR),
                 "there is no " + VALIDATOR + "; .ci/run tools fetches it");
         var home = emptied("go");
-        var release = ReleasedVersion.COMMITS.get(ReleasedVersion.COMMITS.size() - 2);
+        var release = ReleasedVersion.COMMITS.getLast();
         try (var document = new GZIPInputStream(Files.newInputStream(ReleasedVersion.document(release)))) {
             Files.copy(document, home.resolve("openapi.json"));
         }

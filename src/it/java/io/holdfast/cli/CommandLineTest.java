@@ -362,6 +362,13 @@ class CommandLineTest {
     }
 
     @Test
+    void helpExplainsHowToSendJsonFromStandardInput() {
+        for (var command : List.of("queue send", "topic publish")) {
+            assertThat(run(command + " --help").output()).contains("standard input", "--type application/json");
+        }
+    }
+
+    @Test
     void helpNeverRunsACommandAndAnUnknownOptionIsNeverAName() {
         for (var command : commands(run("help").output())) {
             for (var asked : List.of(command + " --help", command + " name -h", "help " + command)) {

@@ -294,6 +294,14 @@ class LockControllerTest {
     }
 
     @Test
+    void releaseWithAnUnknownSessionSaysThatItMayNeverHaveExisted() {
+        var answer = http.post(path("/release"), "{\"session\":\"3b9d6a1e5f0c4c7d8e2f1a0b9c8d7e6f\",\"token\":\"1\"}");
+
+        assertThat(answer.code()).isEqualTo("session-gone");
+        assertThat(answer.string("detail")).contains("has ended or never existed");
+    }
+
+    @Test
     void endedSessionCannotAcquireLocks() {
         var session = session();
         http.delete("/api/v1/sessions/" + session);
