@@ -20,9 +20,6 @@ public interface NodeSurvey {
 
         /** The node could not be reached, or did not answer in time. */
         record NoAnswer() implements Reply {}
-
-        /** The node runs an earlier version, which does not support the request. */
-        record EarlierVersion() implements Reply {}
     }
 
     /** Queries these nodes in parallel, with a timeout of half a second. Returns the results by node name. */

@@ -81,14 +81,8 @@ final class SnapshotBackup implements ClusterBackup {
                 ? own.apply(request)
                 : peerClients
                         .ask(node.address(), request, timeoutMillis)
-                        .exceptionally(failure -> new PeerResponse.Declined(reason(failure)))
+                        .exceptionally(failure -> new PeerResponse.Declined(String.valueOf(failure.getMessage())))
                         .join();
-    }
-
-    private static String reason(Throwable failure) {
-        return failure instanceof PeerClients.NoAnswerException
-                ? "it runs an earlier version, which does not support backups"
-                : String.valueOf(failure.getMessage());
     }
 
     @Override

@@ -18,12 +18,16 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Creates queries for state that only another node has. Answers are JSON, so versions with different fields can mix. */
 @Component
 public final class NodeQueries {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeQueries.class);
 
     /** @param missing the nodes that did not answer in time, or cannot be asked until an upgrade has finished */
     public record Answers<A>(SortedMap<String, A> byNode, List<String> missing) {}
@@ -100,7 +104,10 @@ public final class NodeQueries {
             return messenger
                     .ask(node, request, messenger.timeoutFor(node, timeout))
                     .thenApply(reply -> Optional.of(JsonMapper.shared().readValue(reply.bytes(), type)))
-                    .exceptionally(_ -> Optional.empty());
+                    .exceptionally(failure -> {
+                        LOG.debug("node={} has not answered a query", node, failure);
+                        return Optional.empty();
+                    });
         }
 
         private CompletableFuture<Optional<A>> none() {

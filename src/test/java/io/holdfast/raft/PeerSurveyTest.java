@@ -82,28 +82,6 @@ class PeerSurveyTest {
     }
 
     @Test
-    void aNodeOfReleaseM3ReportsEverythingButItsCommit() {
-        answers = request -> {
-            if (request instanceof PeerRequest.AskCommit) {
-                throw new IllegalStateException("unknown message between nodes");
-            }
-            return response("n2", request);
-        };
-
-        Eventually.until(() -> ask().get("n2").equals(new Reply.Answered(FIGURES, null, 4)));
-    }
-
-    /** A node of an earlier version cannot decode the request. */
-    @Test
-    void aNodeOfAnEarlierVersionIsRecognised() {
-        answers = _ -> {
-            throw new IllegalStateException("unknown message between nodes");
-        };
-
-        Eventually.until(() -> ask().get("n2") instanceof Reply.EarlierVersion);
-    }
-
-    @Test
     void aResponseFromTheWrongNodeCountsAsMissing() {
         Eventually.until(() -> ask().get("n2") instanceof Reply.Answered);
         answers = request -> response("n3", request);

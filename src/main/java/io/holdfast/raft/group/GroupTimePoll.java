@@ -56,7 +56,7 @@ public final class GroupTimePoll {
         var leader = group.leader();
         if (leader != null && !group.leaderTasks().isLeading()) {
             nextNanos = System.nanoTime() + RETRY.toNanos();
-            var unused = ask(leader.address(), clock)
+            var unused = ask(leader.address())
                     .thenAccept(answer -> answer.filter(Reading::isMeasured).ifPresent(reading -> {
                         clock.set(reading.millis());
                         nextNanos = System.nanoTime() + INTERVAL.toNanos();
@@ -79,7 +79,7 @@ public final class GroupTimePoll {
 
     private long poll(OutageClock clock) {
         var answers = GroupLinks.others(group.division(), peerClients).stream()
-                .map(address -> ask(address, clock))
+                .map(this::ask)
                 .toList();
         var measured = new CompletableFuture<Reading>();
         for (var answer : answers) {
@@ -106,18 +106,11 @@ public final class GroupTimePoll {
         return Math.max(logged, agreed.orElse(logged));
     }
 
-    private CompletableFuture<Optional<Reading>> ask(String address, OutageClock clock) {
+    private CompletableFuture<Optional<Reading>> ask(String address) {
         return peerClients
                 .ask(address, new PeerRequest.AskTime(group.name()), TIMEOUT_MILLIS)
-                .handle((answer, failure) -> {
-                    if (answer instanceof PeerResponse.Time time) {
-                        return Optional.of(new Reading(time.millis(), time.isMeasured()));
-                    }
-                    // Releases up to 0.1.0-M3 report no time. Ignoring them would lose a group's idle time in an
-                    // upgrade.
-                    return failure instanceof PeerClients.NoAnswerException
-                            ? Optional.of(clock.reading())
-                            : Optional.empty();
-                });
+                .handle((answer, _) -> answer instanceof PeerResponse.Time time
+                        ? Optional.of(new Reading(time.millis(), time.isMeasured()))
+                        : Optional.empty());
     }
 }

@@ -93,8 +93,7 @@ public final class PeerLoadSurvey implements LoadSurvey, GroupRates {
                 if (e.getCause() instanceof UnreadableEntryException unreadable) {
                     throw unreadable;
                 }
-                boolean isUnknownRequest = e.getCause() instanceof PeerClients.NoAnswerException;
-                missing.put(node, isUnknownRequest ? Absence.EARLIER_VERSION : Absence.NO_ANSWER);
+                missing.put(node, Absence.NO_ANSWER);
             }
         });
         return LoadReport.of(groupNames, loads, missing);

@@ -54,14 +54,11 @@ public final class PeerLogs {
         return here == null || !group.isMember() ? null : RatisServer.lastEntry(here);
     }
 
-    /** Completes once the node has reported all its logs. Nodes of earlier versions count as having none. */
+    /** Completes once the node has reported all its logs. */
     CompletableFuture<Void> ask(String address) {
         return CompletableFuture.allOf(groups.stream()
                 .map(group -> peerClients
                         .ask(address, new AskLogEnd(group.name()), TIMEOUT_MILLIS)
-                        .exceptionallyCompose(failure -> PeerClients.isUnknownRequest(failure)
-                                ? CompletableFuture.completedFuture(NONE)
-                                : CompletableFuture.failedFuture(failure))
                         .thenAccept(answer -> note(group, address, PeerClients.expect(LogEnd.class, answer))))
                 .toArray(CompletableFuture<?>[]::new));
     }

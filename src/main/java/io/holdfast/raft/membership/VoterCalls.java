@@ -61,7 +61,7 @@ final class VoterCalls {
             }
             var answer = peerClients
                     .ask(address, request, timeout.plus(wait).toMillis())
-                    .exceptionally(failure -> new PeerResponse.Declined(reason(failure)))
+                    .exceptionally(failure -> new PeerResponse.Declined(String.valueOf(failure.getMessage())))
                     .join();
             if (type.isInstance(answer)) {
                 failedNanos.remove(address);
@@ -71,12 +71,6 @@ final class VoterCalls {
             reasons.put(address, answer instanceof PeerResponse.Declined(var reason) ? reason : "unexpected response");
         } while (System.nanoTime() - deadline < 0 && !Thread.currentThread().isInterrupted());
         throw new NoLeaderException("no voter has answered this node: " + reasons);
-    }
-
-    private static String reason(Throwable failure) {
-        return failure instanceof PeerClients.NoAnswerException
-                ? "it runs an earlier version; upgrade all nodes before adding data or edge nodes"
-                : String.valueOf(failure.getMessage());
     }
 
     /** The first address that has not failed, or the one that failed longest ago. Any node may have become a voter. */

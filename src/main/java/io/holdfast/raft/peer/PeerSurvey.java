@@ -5,21 +5,18 @@ import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.NodeFigures;
 import io.holdfast.cluster.NodeSurvey;
 import io.holdfast.cluster.NodeSurvey.Reply.Answered;
-import io.holdfast.cluster.NodeSurvey.Reply.EarlierVersion;
 import io.holdfast.cluster.NodeSurvey.Reply.NoAnswer;
 import io.holdfast.core.FeatureBound;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /** Asks the other nodes for their statistics over the connections between nodes. */
 public final class PeerSurvey implements NodeSurvey {
 
     private static final long TIMEOUT_MILLIS = 500;
-    private static final PeerResponse UNSUPPORTED = new PeerResponse.Declined("unsupported request");
 
     private final String self;
     private final Supplier<NodeFigures> own;
@@ -47,29 +44,17 @@ public final class PeerSurvey implements NodeSurvey {
                     new Answered(own.get(), BuildCommit.current().orElse(null), FeatureBound.CURRENT));
         }
         // Separate requests, because an earlier release cannot decode a response with additional components.
-        var figures = askIfSupported(node, new PeerRequest.AskFigures());
-        var features = askIfSupported(node, new PeerRequest.Features());
-        var commit = askIfSupported(node, new PeerRequest.AskCommit());
+        var figures = peerClients.ask(node.address(), new PeerRequest.AskFigures(), TIMEOUT_MILLIS);
+        var features = peerClients.ask(node.address(), new PeerRequest.Features(), TIMEOUT_MILLIS);
+        var commit = peerClients.ask(node.address(), new PeerRequest.AskCommit(), TIMEOUT_MILLIS);
         return CompletableFuture.allOf(figures, features, commit)
                 .handle((_, failure) -> failure == null
                         ? reply(node.node(), figures.join(), features.join(), commit.join())
                         : new NoAnswer());
     }
 
-    /** The result is {@link #UNSUPPORTED} if the node does not support the request. */
-    private CompletableFuture<PeerResponse> askIfSupported(ClusterNode node, PeerRequest request) {
-        return peerClients.ask(node.address(), request, TIMEOUT_MILLIS).handle((answer, failure) -> {
-            if (failure != null && !(failure instanceof PeerClients.NoAnswerException)) {
-                throw new CompletionException(failure);
-            }
-            return failure == null ? answer : UNSUPPORTED;
-        });
-    }
-
     private static Reply reply(String node, PeerResponse figures, PeerResponse features, PeerResponse commit) {
-        if (figures.equals(UNSUPPORTED) || features.equals(UNSUPPORTED)) {
-            return new EarlierVersion();
-        }
+
         var builtFrom =
                 commit instanceof PeerResponse.Commit built && built.node().equals(node) ? built.commit() : null;
         // The address may belong to another node by now.

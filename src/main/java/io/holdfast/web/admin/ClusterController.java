@@ -234,7 +234,6 @@ class ClusterController {
             case null -> null;
             case Reply.Answered _ -> null;
             case Reply.NoAnswer _ -> Missing.NO_ANSWER;
-            case Reply.EarlierVersion _ -> Missing.EARLIER_VERSION;
         };
     }
 

@@ -85,12 +85,12 @@ class ClusterControllerTest {
     void nodeWithoutStatisticsIsListedWithTheReason() {
         consensus.follow(null);
         survey.set("n1", new Reply.NoAnswer());
-        survey.set("n2", new Reply.EarlierVersion());
+        survey.set("n2", new Reply.NoAnswer());
 
         var nodes = http.get(CLUSTER + "?figures=true").json().path("nodes");
 
         assertThat(nodes.path(0).path("figuresMissing").asString()).isEqualTo("NO_ANSWER");
-        assertThat(nodes.path(1).path("figuresMissing").asString()).isEqualTo("EARLIER_VERSION");
+        assertThat(nodes.path(1).path("figuresMissing").asString()).isEqualTo("NO_ANSWER");
         assertThat(nodes.path(1).path("node").asString()).isEqualTo("n2");
         assertThat(nodes.path(1).has("figures")).isFalse();
     }
