@@ -25,7 +25,7 @@ record Impairment(Cause cause, String detail, boolean isUnready) {
             case HTTP_BLOCKED -> "accepts no HTTP connections";
             case HTTP_TIMEOUT, HTTP_ERROR -> "cannot be reached over HTTP";
             case CERTIFICATE -> "has an invalid certificate";
-            case SIGNATURE -> "rejects the requests that other nodes forward";
+            case CLOCK, SECRET -> "rejects the requests that other nodes forward";
             case FORWARDING -> "cannot forward requests to the leader";
             case AUDIT -> "cannot write its audit trail, and refuses changes";
             case STALLED_DISK -> "has a stalled disk";
@@ -43,8 +43,9 @@ record Impairment(Cause cause, String detail, boolean isUnready) {
                 "Allow connections to that URL in the firewall, or correct it in the node's holdfast.cluster.members and restart the node. Otherwise check its DNS entry, its certificate and server.tomcat.max-connections.";
             case CERTIFICATE ->
                 "Issue a new one and replace the node's files. Without reload-on-update, restart the node.";
-            case SIGNATURE ->
-                "Correct its clock, or restart it with the holdfast.security.cluster-secret of the other nodes.";
+            case CLOCK -> "Correct its clock. The node then recovers by itself.";
+            case SECRET ->
+                "Restart it with the holdfast.security.cluster-secret of the other nodes. During a change of the secret, restart the remaining nodes instead.";
             case FORWARDING ->
                 "Allow its connections to that URL. Otherwise check its name lookups and the CAs that it trusts.";
             case AUDIT ->

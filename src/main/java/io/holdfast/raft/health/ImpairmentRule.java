@@ -24,6 +24,9 @@ final class ImpairmentRule {
     /** More rounds than a probe keeps its connection, so that all nodes have noticed a fault of the leader itself. */
     private static final int FORWARDING_ROUNDS = 8;
 
+    /** A rolling change of the cluster secret waits for each node to be ready, and must be able to finish. */
+    private static final int SECRET_ROUNDS = 600;
+
     private static final int BUSY_ROUNDS = 15;
     private static final long BLOCKED_MILLIS = 5_000;
     private static final long BUSY_BLOCKED_MILLIS = 15_000;
@@ -123,7 +126,11 @@ final class ImpairmentRule {
         return impaired(
                 isOverloaded && cause == Cause.HTTP_TIMEOUT ? Cause.HTTP_BLOCKED : cause,
                 failures.getFirst().detail(),
-                cause == Cause.SIGNATURE || cause == Cause.CERTIFICATE);
+                cause == Cause.CLOCK
+                        || cause == Cause.CERTIFICATE
+                        || (cause == Cause.SECRET
+                                && observations.stream()
+                                        .anyMatch(seen -> seen.result().failedRounds() >= SECRET_ROUNDS)));
     }
 
     private Optional<Impairment> failedForwarding(ServiceReport report, String leader) {
@@ -135,7 +142,7 @@ final class ImpairmentRule {
         }
         return resultFor(leader, report)
                 .flatMap(result -> lastingFailure(result, FORWARDING_ROUNDS, report.isBusy() || ofLeader.isBusy()))
-                .flatMap(failure -> impaired(Cause.FORWARDING, failure.detail(), true));
+                .flatMap(failure -> impaired(Cause.FORWARDING, failure.detail(), failure.cause() != Cause.SECRET));
     }
 
     private static Optional<Symptom> lastingFailure(ProbeResult result, int rounds, boolean isBusy) {

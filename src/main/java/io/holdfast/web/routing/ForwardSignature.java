@@ -28,7 +28,7 @@ public final class ForwardSignature {
     private static final long AGE_SECONDS_MAX = 300;
     private static final int SECRET_LENGTH_MIN = 32;
     private static final int PARTS = 5;
-    private static final String FOREIGN = "the request was not signed with the receiver's cluster secret";
+    public static final String FOREIGN = "the request was not signed with the receiver's cluster secret";
 
     /** The parts of a request that the signature covers. */
     public record Sealed(String method, String target, String key, byte[] body) {}

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -115,10 +116,14 @@ public final class Forwarder implements AutoCloseable {
                 .build();
         bulkhead = guards.bulkheads().bulkhead("forward", size);
         waitingBulkhead = guards.bulkheads().bulkhead("forward-waiting", size);
-        client = newClient(properties, identity);
+        client = newClient(
+                properties,
+                identity,
+                Executors.newThreadPerTaskExecutor(
+                        Thread.ofVirtual().name("forward-", 0).factory()));
     }
 
-    static HttpClient newClient(EdgeProperties properties, Identity identity) {
+    static HttpClient newClient(EdgeProperties properties, Identity identity, Executor executor) {
         var builder = HttpClient.newBuilder();
         if (identity.tls() != null) {
             builder.sslContext(identity.tls());
@@ -126,8 +131,7 @@ public final class Forwarder implements AutoCloseable {
         return builder.version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER)
                 .connectTimeout(properties.forward().connectTimeout())
-                .executor(Executors.newThreadPerTaskExecutor(
-                        Thread.ofVirtual().name("forward-", 0).factory()))
+                .executor(executor)
                 .build();
     }
 

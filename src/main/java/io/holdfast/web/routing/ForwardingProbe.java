@@ -37,7 +37,8 @@ public final class ForwardingProbe implements NodeProbe, AutoCloseable {
     private final String contextPath;
 
     public ForwardingProbe(EdgeProperties properties, Forwarder.Identity identity, String contextPath) {
-        this.client = Forwarder.newClient(properties, identity);
+        // The client's own thread handles the small responses, which saves several wake-ups for each probe.
+        this.client = Forwarder.newClient(properties, identity, Runnable::run);
         this.signature = identity.signature();
         this.forwardsRequests = signature != null || properties.routing() == EdgeProperties.Mode.FORWARD;
         this.contextPath = contextPath;
@@ -78,7 +79,8 @@ public final class ForwardingProbe implements NodeProbe, AutoCloseable {
         }
         return response.headers()
                 .firstValue(ProbeValve.HEADER)
-                .map(reason -> new Symptom(Cause.SIGNATURE, reason))
+                .map(reason ->
+                        new Symptom(reason.equals(ForwardSignature.FOREIGN) ? Cause.SECRET : Cause.CLOCK, reason))
                 .orElse(null);
     }
 

@@ -24,7 +24,7 @@ class ImpairmentRuleTest {
 
     private static final Seeds SEEDS = Seeds.count(2_000).soak(200_000);
     private static final List<Cause> PROBE_FAILURES =
-            List.of(Cause.HTTP_TIMEOUT, Cause.HTTP_ERROR, Cause.SIGNATURE, Cause.CERTIFICATE);
+            List.of(Cause.HTTP_TIMEOUT, Cause.HTTP_ERROR, Cause.CLOCK, Cause.CERTIFICATE);
 
     /** The measurements of one node, which are healthy at first. */
     private static final class Member {
@@ -66,12 +66,7 @@ class ImpairmentRuleTest {
             assertThat(verdicts).containsOnlyKeys(faulty);
             assertThat(verdicts.get(faulty).cause()).isEqualTo(cause);
             assertThat(verdicts.get(faulty).isUnready())
-                    .isEqualTo(Set.of(
-                                    Cause.AUDIT,
-                                    Cause.STALLED_DISK,
-                                    Cause.SIGNATURE,
-                                    Cause.CERTIFICATE,
-                                    Cause.FORWARDING)
+                    .isEqualTo(Set.of(Cause.AUDIT, Cause.STALLED_DISK, Cause.CLOCK, Cause.CERTIFICATE, Cause.FORWARDING)
                             .contains(cause));
             assertThat(verdicts.get(faulty).finding(faulty).summary()).startsWith(faulty);
         });
@@ -185,6 +180,31 @@ class ImpairmentRuleTest {
         assertThat(judge("n1")).isEmpty();
     }
 
+    @Test
+    void rollingChangeOfTheSecretLeavesAllNodesReady() {
+        SEEDS.forEach(seed -> {
+            var random = create(seed);
+            var changed =
+                    nodes.keySet().stream().limit(random.nextInt(nodes.size())).toList();
+            nodes.keySet()
+                    .forEach(node -> forOthers(node, other -> {
+                        if (changed.contains(node) != changed.contains(other)) {
+                            probe(node, other, 0, random.nextInt(600), Cause.SECRET);
+                        }
+                    }));
+
+            assertThat(judge("n2").values()).noneMatch(Impairment::isUnready);
+        });
+    }
+
+    @Test
+    void nodeWithAnotherSecretIsUnreadyAfterTenMinutes() {
+        create(1);
+        forOthers("n2", other -> probe(other, "n2", 0, 600, Cause.SECRET));
+
+        assertThat(judge("n1").get("n2").isUnready()).isTrue();
+    }
+
     private SplittableRandom create(long seed) {
         var random = new SplittableRandom(seed);
         nodes.clear();
@@ -206,7 +226,7 @@ class ImpairmentRuleTest {
                     probe(node, other, random.nextLong(200, 900), 0, null);
                 });
             case FORWARDING -> forOthers(node, other -> probe(node, other, 0, 8, Cause.HTTP_ERROR));
-            case HTTP_TIMEOUT, HTTP_ERROR, CERTIFICATE, SIGNATURE ->
+            case HTTP_TIMEOUT, HTTP_ERROR, CERTIFICATE, CLOCK, SECRET ->
                 forOthers(node, other -> {
                     probe(other, node, 0, 3, cause);
                     if (random.nextBoolean()) {
