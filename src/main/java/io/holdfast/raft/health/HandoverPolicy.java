@@ -32,6 +32,7 @@ final class HandoverPolicy {
     private long retryAtMillis = NEVER;
     private long declineMillis;
     private long declineUntilMillis = NEVER;
+    private volatile boolean hasFailed;
     private volatile boolean declinesLeadership;
 
     HandoverPolicy(String self) {
@@ -61,10 +62,16 @@ final class HandoverPolicy {
             retryAtMillis = NEVER;
         } else if (nowMillis >= retryAtMillis) {
             retryAtMillis = nowMillis + retryMillis;
-            retryMillis = Math.min(2 * retryMillis, RETRY_MILLIS_MAX);
+            retryMillis = hasFailed ? 2 * retryMillis : Math.min(2 * retryMillis, RETRY_MILLIS_MAX);
+            hasFailed = false;
             return true;
         }
         return false;
+    }
+
+    /** A failed transfer pauses its group, unlike a declined one, so the delay between such attempts has no limit. */
+    void onFailure() {
+        hasFailed = true;
     }
 
     private void observeSlowness(Map<String, Impairment> verdicts, long nowMillis) {

@@ -13,12 +13,10 @@ import org.jspecify.annotations.Nullable;
 /** Determines which members may lead a group, and which of them is preferred. */
 public record LeaderSelection(RegistryView registry, int dataGroups, LinkMatrix links) {
 
-    /** The ids of the {@linkplain #rankedSuccessors successors}, best first. */
-    public List<String> successors(LedGroup group) {
-        return rankedSuccessors(group).stream().map(Peer::id).toList();
-    }
-
-    /** Like {@link #successors(LedGroup)}, but passes over declining nodes if another is connected and has caught up. */
+    /**
+     * The ids of the {@linkplain #rankedSuccessors successors}, best first. Declining nodes are passed over if another is
+     * connected and has caught up.
+     */
     public List<String> successors(LedGroup group, Set<String> declining) {
         return rankedSuccessors(group).stream()
                 .sorted(Comparator.comparing(peer -> declining.contains(peer.node())

@@ -55,6 +55,17 @@ class HandoverPolicyTest {
                 .isOne();
     }
 
+    @Test
+    void transfersThatKeepFailingBecomeRarerWithoutLimit() {
+        int attempts = 0;
+        while (nowMillis < 3_600_000) {
+            attempts += offers(verdict("n1", Cause.AUDIT), true, TICK_MILLIS);
+            policy.onFailure();
+        }
+
+        assertThat(attempts).isEqualTo(12);
+    }
+
     private long declinedMillis() {
         offers(verdict("n1", Cause.HTTP_BLOCKED), true, 5_000);
         long start = nowMillis;

@@ -169,7 +169,7 @@ final class SimulatedOperations implements MembershipOperations {
         var group = model.group(number);
         var eligible = new LeaderSelection(
                         known.registry(), model.dataGroups.size(), known.links().current())
-                .successors(led);
+                .successors(led, known.links().declining());
         boolean mayDetour = !known.links().current().blocked().isEmpty();
         for (var peer : eligible) {
             var host = group.member(peer);
