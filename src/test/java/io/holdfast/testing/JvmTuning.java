@@ -10,7 +10,11 @@ import java.util.List;
 public final class JvmTuning {
 
     /** The garbage collector options of the container image and the packages. */
-    public static final List<String> G1 = List.of("-XX:+UseG1GC", "-XX:MaxGCPauseMillis=30");
+    public static final List<String> G1 = List.of(
+            "-XX:+UseG1GC",
+            "-XX:MaxGCPauseMillis=30",
+            "-XX:G1PeriodicGCInterval=60000",
+            "-XX:TrimNativeHeapInterval=60000");
 
     /** The compiler options of the container image and the packages. */
     public static final List<String> INLINING = List.of("-XX:FreqInlineSize=50", "-XX:InlineSmallCode=500");
