@@ -4,7 +4,6 @@ import io.holdfast.core.CatalogMachine;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.FeatureMissingException;
 import io.holdfast.core.Primitive;
-import io.holdfast.core.Topic;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -17,7 +16,6 @@ import org.slf4j.LoggerFactory;
  */
 public abstract class CatalogReconciler {
 
-    public static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration ROUND = Duration.ofMinutes(1);
 
     /** The state in which everything was last found to be reconciled. */
@@ -34,19 +32,15 @@ public abstract class CatalogReconciler {
     private final Logger log = LoggerFactory.getLogger(getClass());
     private final CoordinationGroup coordinationGroup;
     private final Primitive<?, ? extends CatalogMachine<?, ?, ?>> catalog;
-    private final Topic changes;
     private final Supplier<List<DataGroup>> groups;
     private Reconciled last = new Reconciled(-1, 0, List.of(), 0);
 
-    /** @param changes the topic of the catalog's events */
     protected CatalogReconciler(
             CoordinationGroup coordinationGroup,
             Primitive<?, ? extends CatalogMachine<?, ?, ?>> catalog,
-            Topic changes,
             Supplier<List<DataGroup>> groups) {
         this.coordinationGroup = coordinationGroup;
         this.catalog = catalog;
-        this.changes = changes;
         this.groups = groups;
     }
 
@@ -61,10 +55,9 @@ public abstract class CatalogReconciler {
         return FeatureBound.FIRST;
     }
 
-    /** Waits for a change, and reconciles if necessary. Called by one thread. */
+    /** Reconciles if necessary. Called by one thread. */
     public final void tick() {
-        long changed = coordinationGroup.await(
-                catalog, (machine, _) -> machine.changed(), now -> now != last.changed(), changes, PAUSE);
+        long changed = coordinationGroup.readLocal(catalog, (machine, _) -> machine.changed());
         var led = groups.get().stream().filter(DataGroup::leads).toList();
         int level = featureLevel();
         if (!last.isStill(changed, level, led) && (led.isEmpty() || reconcile(led))) {

@@ -1,6 +1,5 @@
 package io.holdfast.concurrent;
 
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
@@ -18,9 +17,6 @@ import org.slf4j.LoggerFactory;
  * <p>Overload is not a stall: the carriers then still take tasks from the queues.
  */
 public final class CarrierWatchdog {
-
-    /** The interval between calls of {@link #tick}, which must be made on a platform thread. */
-    public static final Duration TICK = Duration.ofSeconds(1);
 
     /** Added carriers can be pinned by the same cause, so their number has to grow quickly. */
     private static final int GROWTH_FACTOR = 4;

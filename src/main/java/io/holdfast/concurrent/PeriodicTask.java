@@ -1,45 +1,37 @@
 package io.holdfast.concurrent;
 
 import java.time.Duration;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
-/**
- * Runs a task repeatedly with a delay between rounds, on a dedicated thread, until it is stopped. A round that fails
- * is logged and retried.
- */
+/** One entry of {@link PeriodicWork}, which runs until it is stopped. A round that fails is logged and retried. */
 public final class PeriodicTask implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicTask.class);
 
-    private final String name;
-    private final Duration pauseAfterFailure;
-    private final Supplier<Duration> round;
-    private volatile @Nullable Thread thread;
+    private final PeriodicWork work;
+    private final PeriodicThread thread;
+    private final LongSupplier round;
 
-    private PeriodicTask(String name, Duration pauseAfterFailure, Supplier<Duration> round) {
-        this.name = name;
-        this.pauseAfterFailure = pauseAfterFailure;
+    /** @param round returns the {@link System#nanoTime} of the next round */
+    PeriodicTask(PeriodicWork work, PeriodicThread thread, LongSupplier round) {
+        this.work = work;
+        this.thread = thread;
         this.round = round;
     }
 
-    /**
-     * @param name the name of the thread, also used in log messages
-     * @param pause the delay between the end of one round and the start of the next
-     */
-    public PeriodicTask(String name, Duration pause, Runnable round) {
-        this(name, pause, () -> {
-            round.run();
-            return pause;
-        });
-    }
-
-    /** Creates a task in which each round returns the delay before the next round. */
-    public static PeriodicTask selfPaced(String name, Duration pauseAfterFailure, Supplier<Duration> round) {
-        return new PeriodicTask(name, pauseAfterFailure, round);
+    /** Runs a part of a round for each item, so that a failure for one does not affect the others. */
+    public static <T> void forEach(PeriodicWork work, Iterable<T> items, Consumer<T> part) {
+        for (var item : items) {
+            try {
+                part.accept(item);
+            } catch (RuntimeException | Error e) {
+                log(work, e);
+            }
+        }
     }
 
     @Override
@@ -49,63 +41,51 @@ public final class PeriodicTask implements SmartLifecycle {
 
     /** Starts the task, with a delay before its first round. */
     public void startAfter(Duration delay) {
-        // Not a virtual thread: each sleep would wake three other threads, and the Redis client can pin one of the few
-        // carriers.
-        startOn(Thread.ofPlatform().daemon(), delay);
+        thread.add(this, System.nanoTime() + delay.toNanos());
     }
 
-    /** Starts the task on a virtual thread, which suits a task that finishes soon. */
-    public void startVirtual() {
-        startOn(Thread.ofVirtual(), Duration.ZERO);
-    }
-
-    private void startOn(Thread.Builder builder, Duration delay) {
-        var starting = builder.name(name).unstarted(() -> run(delay));
-        // The loop runs while this field is set, so it must be set before the thread starts.
-        thread = starting;
-        starting.start();
+    /** Ensures that another round starts after this delay at the latest. */
+    public void runWithin(Duration delay) {
+        thread.advance(this, System.nanoTime() + delay.toNanos());
     }
 
     /** Prevents further rounds. Unlike {@link #stop}, this does not interrupt the current one. */
     public void finish() {
-        thread = null;
+        thread.remove(this);
     }
 
     @Override
     public void stop() {
-        var running = thread;
-        thread = null;
-        if (running != null) {
-            running.interrupt();
-        }
+        finish();
+        thread.interrupt(this);
     }
 
     @Override
     public boolean isRunning() {
-        return thread != null;
+        return thread.contains(this);
     }
 
-    private void run(Duration delay) {
+    PeriodicWork work() {
+        return work;
+    }
+
+    /** Returns the {@link System#nanoTime} of the next round. */
+    long runRound() {
         try {
-            Thread.sleep(delay);
-            while (isRunning()) {
-                Thread.sleep(attempt());
+            return round.getAsLong();
+        } catch (RuntimeException | Error e) {
+            if (isRunning()) {
+                log(work, e);
             }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+            return thread.nextMultipleNanos(work.period());
         }
     }
 
-    private Duration attempt() {
-        try {
-            return round.get();
-        } catch (RuntimeException e) {
-            if (e instanceof TransientFailure) {
-                LOG.debug("periodic task {} was aborted and will be retried: {}", name, e.getMessage());
-            } else if (isRunning()) {
-                LOG.warn("periodic task {} failed and will be retried", name, e);
-            }
+    private static void log(PeriodicWork work, Throwable failure) {
+        if (failure instanceof TransientFailure || Thread.currentThread().isInterrupted()) {
+            LOG.debug("periodic task {} was aborted and will be retried: {}", work.label(), failure.getMessage());
+        } else {
+            LOG.warn("periodic task {} failed and will be retried", work.label(), failure);
         }
-        return pauseAfterFailure;
     }
 }

@@ -53,7 +53,7 @@ public interface FeatureBound {
     /** The level from which a shard tracks all messages of its schedules, and reports full message groups. */
     int SCHEDULE_RUNS = 8;
 
-    /** The level whose greetings identify their process and report links. Each pair of nodes uses that if both can. */
+    /** The level whose greetings identify their process and report links. Peers below it are refused. */
     int LINK_REPORTS = 8;
 
     /** The level whose nodes contribute their findings to the diagnosis. */

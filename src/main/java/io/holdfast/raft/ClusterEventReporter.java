@@ -13,7 +13,6 @@ import io.holdfast.core.Request;
 import io.holdfast.nodes.NodeCommand.Observation;
 import io.holdfast.nodes.NodeCommand.Report;
 import io.holdfast.nodes.NodeRegistryEvent;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -25,8 +24,6 @@ import java.util.Set;
  * continue when it is elected. Not thread-safe.
  */
 final class ClusterEventReporter {
-
-    static final Duration TICK = Duration.ofMillis(500);
 
     /** A leader that was itself cut off until recently needs a round of pings to see that the others are alive. */
     static final int FAILED_TICKS = 5;

@@ -1,22 +1,22 @@
 package io.holdfast.raft;
 
-import io.holdfast.cluster.RaftRole;
 import io.holdfast.cluster.ShutdownPhases;
 import io.holdfast.concurrent.PeriodicTask;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.raft.config.ConfigurationRefusedException;
-import io.holdfast.raft.group.IsolatedCheck;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.ReplicationWatchdog;
 import io.holdfast.raft.group.SilentLeaderWatchdog;
 import io.holdfast.raft.membership.LeadershipTransfer;
 import io.holdfast.raft.plan.TransferReason;
 import io.holdfast.raft.storage.StorageRefusedException;
-import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntConsumer;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
@@ -34,16 +34,13 @@ final class NodeLifecycle implements SmartLifecycle {
     /** The exit code of a node that must be restarted to rebuild its replicas; service managers restart it. */
     static final int REBUILD = 75;
 
-    private static final Duration TICK = Duration.ofMillis(250);
-    private static final long WATCHDOG_MILLIS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(NodeLifecycle.class);
 
     private final RaftNode raftNode;
     private final Map<String, ReplicationWatchdog> watchdogs = new HashMap<>();
     private final Map<String, SilentLeaderWatchdog> silentLeaders = new HashMap<>();
     private final IntConsumer exit;
-    private final PeriodicTask checks = new PeriodicTask("node-watch", TICK, this::check);
-    private long nextWatchdogMillis;
+    private final List<PeriodicTask> tasks = new CopyOnWriteArrayList<>();
     private volatile boolean running;
 
     /** @param exit ends the node with an exit code */
@@ -62,35 +59,43 @@ final class NodeLifecycle implements SmartLifecycle {
             throw e;
         }
         running = true;
-        checks.startAfter(TICK);
+        schedule(PeriodicWork.EXIT, this::checkExit);
+        schedule(PeriodicWork.REGISTRY, () -> raftNode.clusterMembership().tick());
+        schedule(PeriodicWork.STATE_CHANGES, () -> raftNode.stateChangeLogs().forEach(StateChangeLog::tick));
+        whileServing(PeriodicWork.HEALTH, now -> raftNode.health().check(raftNode.groups(), raftNode.leader(), now));
+        whileServing(PeriodicWork.PROBES, now -> raftNode.health().probe(now));
+        whileServing(PeriodicWork.VERIFICATION, _ -> raftNode.verifier().tick());
+        whileServing(PeriodicWork.REBUILD, _ -> raftNode.verifier().checkRebuild());
+        whileServing(PeriodicWork.REPLICATION, this::checkGroups);
+        whileServing(PeriodicWork.MEMORY, _ -> raftNode.memory().tick());
+        raftNode.clusterMembership().periodicWork().forEach(this::whileServing);
+        whileServing(PeriodicWork.HEARTBEATS, now -> raftNode.heartbeats().tick(now));
     }
 
-    private void check() {
-        IsolatedCheck.run("registry", () -> raftNode.clusterMembership().tick());
-        IsolatedCheck.run("state changes", () -> raftNode.stateChangeLogs().forEach(StateChangeLog::tick));
-        IsolatedCheck.run("exit", () -> {
-            if (hasEnded()) {
-                checks.finish();
+    private void schedule(PeriodicWork work, Runnable round) {
+        var task = raftNode.scheduler().task(work, round);
+        tasks.add(task);
+        task.startAfter(PeriodicWork.REGISTRY.period());
+    }
+
+    /** @param round receives a monotonic time in milliseconds, and runs only while the node has a Raft server */
+    private void whileServing(PeriodicWork work, LongConsumer round) {
+        schedule(work, () -> {
+            if (raftNode.ratisServer() != null) {
+                round.accept(System.nanoTime() / 1_000_000);
             }
         });
-        long now = System.nanoTime() / 1_000_000;
-        if (!checks.isRunning() || raftNode.ratisServer() == null) {
-            return;
-        }
-        boolean isRound = now >= nextWatchdogMillis;
-        IsolatedCheck.run("health", () -> raftNode.health().tick(raftNode.groups(), raftNode.leader(), isRound, now));
-        IsolatedCheck.run("verification", () -> raftNode.verifier().tick());
-        if (isRound) {
-            nextWatchdogMillis = now + WATCHDOG_MILLIS;
-            checkGroups("replication", group -> checkReplication(group, now));
-            checkGroups("leader", this::checkLeader);
-            IsolatedCheck.run("membership", () -> raftNode.clusterMembership().maintain(now));
-            IsolatedCheck.run("memory", () -> raftNode.memory().tick());
+    }
+
+    private void checkExit() {
+        if (hasEnded()) {
+            tasks.forEach(PeriodicTask::finish);
         }
     }
 
-    private void checkGroups(String name, Consumer<LocalGroup> check) {
-        raftNode.groups().forEach(group -> IsolatedCheck.run(name + " of " + group.name(), () -> check.accept(group)));
+    private void checkGroups(long nowMillis) {
+        PeriodicTask.forEach(PeriodicWork.REPLICATION, raftNode.groups(), group -> checkReplication(group, nowMillis));
+        PeriodicTask.forEach(PeriodicWork.REPLICATION, raftNode.groups(), this::checkLeader);
     }
 
     private void checkReplication(LocalGroup group, long nowMillis) {
@@ -139,14 +144,13 @@ final class NodeLifecycle implements SmartLifecycle {
         return running
                 && !raftNode.isLeaving()
                 && ratisServer != null
-                && (raftNode.views().stream().anyMatch(view -> view.role() == RaftRole.CLOSED)
-                        || (raftNode.group() != null && !ratisServer.isAlive()));
+                && (raftNode.hasClosedGroup() || (raftNode.group() != null && !ratisServer.isAlive()));
     }
 
     @Override
     public void stop() {
         running = false;
-        checks.stop();
+        tasks.forEach(PeriodicTask::stop);
         raftNode.stop();
     }
 

@@ -37,7 +37,6 @@ import io.holdfast.raft.peer.PeerResponse.Failed;
 import io.holdfast.raft.verify.ReplicaVerifier;
 import io.holdfast.store.Identity;
 import io.holdfast.wire.Codec;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -57,7 +56,8 @@ final class PeerRequestDispatcher {
             Registrar registrar,
             FounderGuard founderGuard,
             GreetingExchange greetings,
-            Supplier<List<PeerResponse.Led>> led,
+            Heartbeats heartbeats,
+            Supplier<PeerResponse.Pong> pong,
             Supplier<PeerResponse.Capacity> capacity,
             IntSupplier agreedLevel,
             Supplier<NodeFigures> figures,
@@ -107,7 +107,8 @@ final class PeerRequestDispatcher {
                 asLeader(
                         asked.group(),
                         group -> new PeerResponse.Answered(new ReplicaExecution(group).query(asked.inquiry())));
-            case PeerRequest.Ping _ -> present();
+            case PeerRequest.Heartbeat heartbeat -> self.heartbeats().answer(heartbeat);
+            case PeerRequest.Ping _ -> self.pong().get();
             case PeerRequest.AskCapacity _ -> self.capacity().get();
             case PeerRequest.Features _ ->
                 new PeerResponse.Features(
@@ -161,15 +162,6 @@ final class PeerRequestDispatcher {
                 dataGroups,
                 known.founders(),
                 self.nodeRegistry().rows());
-    }
-
-    private PeerResponse present() {
-        var group = groups.apply(LocalGroups.COORDINATION);
-        var leader = group == null ? null : group.leader();
-        return new PeerResponse.Pong(
-                self.identity().get().node(),
-                leader == null ? "" : leader.node(),
-                self.led().get());
     }
 
     /** Registers the address of a voter. A node that is not a voter is registered when it asks to join. */

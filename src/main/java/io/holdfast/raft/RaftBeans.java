@@ -15,7 +15,9 @@ import io.holdfast.cluster.NodeSurvey;
 import io.holdfast.cluster.ReplicaVerification;
 import io.holdfast.cluster.ShutdownPhases;
 import io.holdfast.concurrent.CarrierWatchdog;
+import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.concurrent.PeriodicTask;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Primitive;
 import io.holdfast.core.UsageSource;
@@ -27,7 +29,6 @@ import io.holdfast.raft.config.GroupProperties;
 import io.holdfast.raft.config.MemoryProperties;
 import io.holdfast.raft.config.NodeProperties;
 import io.holdfast.raft.config.VerifyProperties;
-import io.holdfast.raft.group.ElectionTuner;
 import io.holdfast.raft.group.GroupGates;
 import io.holdfast.raft.group.MemoryLimit;
 import io.holdfast.raft.group.NodeSetup;
@@ -102,6 +103,7 @@ class RaftBeans {
             ObjectProvider<LeaderResponder> responders,
             MemoryProperties memory,
             NodeRuntime runtime,
+            PeriodicScheduler scheduler,
             ObjectProvider<BuildProperties> build) {
         var sorted = primitives.stream()
                 .sorted(Comparator.comparingInt((Primitive<?, ?> primitive) -> primitive.number()))
@@ -116,7 +118,8 @@ class RaftBeans {
                 tls,
                 List.copyOf(sorted),
                 responders.stream().toList(),
-                runtime);
+                runtime,
+                scheduler);
         var raftNode = new RaftNode(setup, null);
         raftNode.memory().allow(MemoryLimit.maxBytesOf(runtime.heapBytes(), memory.statePercent()));
         build.ifAvailable(known -> raftNode.figures().version(known.getVersion()));
@@ -210,19 +213,18 @@ class RaftBeans {
     }
 
     @Bean
-    PeriodicTask carrierWatchdog() {
-        return new PeriodicTask("carrier-watchdog", CarrierWatchdog.TICK, new CarrierWatchdog()::tick);
+    PeriodicTask carrierWatchdog(PeriodicScheduler scheduler) {
+        return scheduler.task(PeriodicWork.CARRIER_WATCHDOG, new CarrierWatchdog()::tick);
     }
 
     @Bean
-    PeriodicTask roundTripRecording(RaftNode raftNode) {
-        return new PeriodicTask("round-trips", ElectionTuner.TICK, raftNode.electionTuner()::tick);
+    PeriodicTask roundTripRecording(PeriodicScheduler scheduler, RaftNode raftNode) {
+        return scheduler.task(PeriodicWork.ROUND_TRIPS, raftNode.electionTuner()::tick);
     }
 
     @Bean
-    PeriodicTask clusterEventReporting(CoordinationGroup group, FeatureLevel level) {
-        return new PeriodicTask(
-                "cluster-events", ClusterEventReporter.TICK, new ClusterEventReporter(group, level)::tick);
+    PeriodicTask clusterEventReporting(PeriodicScheduler scheduler, CoordinationGroup group, FeatureLevel level) {
+        return scheduler.task(PeriodicWork.CLUSTER_EVENTS, new ClusterEventReporter(group, level)::tick);
     }
 
     @Bean

@@ -2,7 +2,9 @@ package io.holdfast.raft;
 
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.RaftGroupView;
+import io.holdfast.cluster.RaftRole;
 import io.holdfast.cluster.TrustLevel.Duty;
+import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.raft.backup.ClusterRestore;
 import io.holdfast.raft.backup.SnapshotCopies;
 import io.holdfast.raft.group.DiskLimit;
@@ -64,6 +66,7 @@ final class RaftNode {
     private final LocalNodeFigures figures;
     private final SnapshotBackup backup;
     private final ReplicaVerifier verifier;
+    private final Heartbeats heartbeats;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     private volatile boolean resigned;
@@ -89,7 +92,7 @@ final class RaftNode {
         var messages = new PeerMessages(codec);
         int dataGroups = setup.groups().dataGroups();
         var budget = LogBudget.of(setup.tuning(), volumeBytes, 1 + dataGroups);
-        this.disk = new DiskLimit(root, setup.tuning(), budget, sharedStorage, this::memory);
+        this.disk = new DiskLimit(root, setup.tuning(), budget, sharedStorage, this::memory, setup.scheduler());
         this.peerClients =
                 new PeerClients(messages, setup.tls(), () -> identity().clusterMark(), setup.members()::addressOf);
         this.clusterBootstrap = new ClusterBootstrap(setup, peerClients);
@@ -103,7 +106,7 @@ final class RaftNode {
                 this::groups);
         this.health = new NodeHealth(setup.members(), peerClients.roundTrips(), clusterMembership);
         this.figures = new LocalNodeFigures(disk, this::views);
-        this.memory = new MemoryLimit(setup.members(), peerClients, this::groups, disk::room, runtime.heapBytes());
+        this.memory = new MemoryLimit(setup.members(), this::groups, disk::room, runtime.heapBytes());
         var verdicts = new PeerVerdicts();
         var groupDependencies = new LocalGroup.Dependencies(
                 setup.members(),
@@ -121,6 +124,7 @@ final class RaftNode {
                 runtime.heapBytes());
         this.groups = new LocalGroups(setup, data, sharedStorage, budget, groupDependencies, this::noteChange);
         this.verifier = new ReplicaVerifier(setup, data, groups, peerClients, verdicts, clusterMembership);
+        this.heartbeats = new Heartbeats(peerClients, clusterMembership, memory, verifier);
         var self = new PeerRequestDispatcher.Self(
                 setup.cluster().name(),
                 dataGroups,
@@ -130,7 +134,8 @@ final class RaftNode {
                 clusterMembership.registrar(),
                 clusterMembership.founderGuard(),
                 clusterMembership.greetings(),
-                clusterMembership::led,
+                heartbeats,
+                clusterMembership::pong,
                 memory::own,
                 clusterMembership.features()::reported,
                 figures,
@@ -155,7 +160,7 @@ final class RaftNode {
                 setup, groups, hints, clusterMembership.links(), leaderCalls, codec, verifier::divergences);
         this.backup = new SnapshotBackup(
                 setup, this::clusterId, groups, ports, this::leader, peerClients, requestRouter::answer);
-        this.groupTicker = new GroupTicker(groups::all);
+        this.groupTicker = new GroupTicker(groups::all, setup.scheduler());
         this.participation = new NodeParticipation(
                 setup,
                 identity,
@@ -207,6 +212,14 @@ final class RaftNode {
 
     ElectionTuner electionTuner() {
         return groups.electionTuner();
+    }
+
+    PeriodicScheduler scheduler() {
+        return setup.scheduler();
+    }
+
+    Heartbeats heartbeats() {
+        return heartbeats;
     }
 
     NodeHealth health() {
@@ -327,6 +340,16 @@ final class RaftNode {
         return LocalGroups.names(setup.groups().dataGroups()).stream()
                 .map(this::view)
                 .toList();
+    }
+
+    /** Whether Ratis has closed a replica that this node should have. */
+    boolean hasClosedGroup() {
+        return groups.all().stream().anyMatch(group -> {
+            var here = group.division();
+            return here != null
+                    && !here.getInfo().isAlive()
+                    && view(group.name()).role() == RaftRole.CLOSED;
+        });
     }
 
     private RaftGroupView view(String name) {

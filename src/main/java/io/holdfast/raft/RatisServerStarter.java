@@ -70,6 +70,7 @@ final class RatisServerStarter {
                 setup.tls(),
                 setup.members()::addressOf,
                 groups.roundTrips(),
+                setup.scheduler(),
                 service,
                 List.of(interceptor, new DurableReplyInterceptor(groups)));
         RatisServer created = null;

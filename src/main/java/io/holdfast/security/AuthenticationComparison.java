@@ -4,7 +4,6 @@ import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.NodeStatus;
 import io.holdfast.cluster.NodeSurvey;
 import io.holdfast.cluster.SurveyFindings;
-import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,8 +13,6 @@ import org.slf4j.LoggerFactory;
  * unauthenticated clients.
  */
 final class AuthenticationComparison {
-
-    static final Duration PAUSE = Duration.ofSeconds(15);
 
     private static final Logger LOG = LoggerFactory.getLogger(AuthenticationComparison.class);
 

@@ -6,7 +6,9 @@ import io.holdfast.cluster.NodeFigures;
 import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.NodeSurvey;
 import io.holdfast.cluster.SettingErrors;
+import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.concurrent.PeriodicTask;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.web.AccessProperties;
 import io.holdfast.web.ActuatorPaths;
 import io.holdfast.web.Api;
@@ -79,9 +81,12 @@ class SecurityConfiguration {
     @Bean
     @Nullable
     PeriodicTask signingKeyRefresh(
-            AccessProperties access, TokenDecoders decoders, ObjectProvider<TokenAuthenticator> authenticators) {
+            PeriodicScheduler scheduler,
+            AccessProperties access,
+            TokenDecoders decoders,
+            ObjectProvider<TokenAuthenticator> authenticators) {
         return access.isRequired() && authenticators.stream().anyMatch(JwtAuthenticator.class::isInstance)
-                ? new PeriodicTask("signing-keys", SigningKeyProperties.REFRESH_INTERVAL_MIN, decoders::refreshKeys)
+                ? scheduler.task(PeriodicWork.SIGNING_KEYS, decoders::refreshKeys)
                 : null;
     }
 
@@ -110,10 +115,10 @@ class SecurityConfiguration {
     }
 
     @Bean
-    PeriodicTask authenticationComparison(CoordinationGroup coordinationGroup, NodeSurvey survey) {
-        return new PeriodicTask(
-                "authentication-comparison",
-                AuthenticationComparison.PAUSE,
+    PeriodicTask authenticationComparison(
+            PeriodicScheduler scheduler, CoordinationGroup coordinationGroup, NodeSurvey survey) {
+        return scheduler.task(
+                PeriodicWork.AUTHENTICATION_COMPARISON,
                 new AuthenticationComparison(coordinationGroup, survey)::compare);
     }
 

@@ -154,7 +154,7 @@ class ForeignClusterTest {
 
         Eventually.until(
                 () -> {
-                    failureDetector.tick(System.nanoTime() / 1_000_000);
+                    ping(failureDetector);
                     return failureDetector.state("n3") == PeerState.ALIVE
                             && failureDetector.state("n2") == PeerState.FAILED;
                 },
@@ -170,9 +170,14 @@ class ForeignClusterTest {
     private void pingUntil(FailureDetector failureDetector, int wanted) {
         Eventually.until(
                 () -> {
-                    failureDetector.tick(System.nanoTime() / 1_000_000);
+                    ping(failureDetector);
                     return connections.get() >= wanted;
                 },
                 () -> connections + " connections");
+    }
+
+    private void ping(FailureDetector failureDetector) {
+        failureDetector.tick(
+                System.nanoTime() / 1_000_000, node -> peerClients.ping(node.address(), new PeerRequest.Ping(), 2_000));
     }
 }

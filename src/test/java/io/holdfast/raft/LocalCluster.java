@@ -9,6 +9,7 @@ import io.holdfast.cluster.NodeStatus;
 import io.holdfast.cluster.NotLeaderException;
 import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.cluster.RaftGroupView;
+import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.core.Command;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Primitive;
@@ -451,7 +452,8 @@ final class LocalCluster implements AutoCloseable {
                 tls.apply(node).over(runtime.sockets()),
                 primitives,
                 List.of(),
-                runtime);
+                runtime,
+                new PeriodicScheduler());
         var raftNode = new RaftNode(dependencies, tolerance);
         beforeStart.accept(node, raftNode);
         var life = new NodeLifecycle(raftNode, code -> exits.put(node, code));

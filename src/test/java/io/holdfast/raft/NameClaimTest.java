@@ -137,7 +137,7 @@ class NameClaimTest {
     }
 
     @Test
-    void greetingOfTheLatestReleaseIsAnsweredInItsForm() throws IOException {
+    void greetingOfAnOutdatedReleaseIsDeclinedWithTheRemedy() throws IOException {
         try (var cluster = LocalCluster.open(root, 1, 0).startAll()) {
             var node = cluster.raftNode("n1");
             var earlier = new GreetingMessage(
@@ -154,9 +154,9 @@ class NameClaimTest {
                     null);
 
             var response =
-                    (PeerResponse.Greeted) node.clusterMembership().greetings().answer(earlier);
+                    (PeerResponse.Declined) node.clusterMembership().greetings().answer(earlier);
 
-            assertThat(response.own()).isEqualTo(response.own().inEarlierForm());
+            assertThat(response.reason()).contains("Upgrade all nodes to 0.1.0-M6 first");
         }
     }
 

@@ -26,6 +26,7 @@ import org.springframework.context.annotation.Primary;
     "io.holdfast.actuator",
     "io.holdfast.cache.service",
     "io.holdfast.cache.web",
+    "io.holdfast.concurrent",
     "io.holdfast.election.web",
     "io.holdfast.fence.web",
     "io.holdfast.apikey.web",

@@ -12,7 +12,9 @@ import io.holdfast.apikey.ApiKeyView;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.NodeDirectory;
+import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.concurrent.PeriodicTask;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.core.Access;
 import io.holdfast.core.Request;
 import io.holdfast.core.Result;
@@ -41,7 +43,6 @@ final class BootstrapKey implements SmartLifecycle {
     static final String PRINCIPAL = "admin";
 
     private static final Duration TICK = Duration.ofMillis(250);
-    private static final Duration IDLE_TICK = Duration.ofSeconds(5);
     private static final Duration CREATION_TIMEOUT = Duration.ofSeconds(5);
     private static final Logger LOG = LoggerFactory.getLogger(BootstrapKey.class);
 
@@ -52,8 +53,7 @@ final class BootstrapKey implements SmartLifecycle {
     private final @Nullable ApiKeyId lost;
     private final UsedAdminKeys used;
     private final CountDownLatch firstSettled = new CountDownLatch(1);
-    private final PeriodicTask task =
-            PeriodicTask.selfPaced("first-key", IDLE_TICK, () -> ensureKey() ? IDLE_TICK : TICK);
+    private final PeriodicTask task;
 
     /** Whether the last check of the current state left nothing to do while an admin key exists. */
     private boolean isSettled;
@@ -65,7 +65,10 @@ final class BootstrapKey implements SmartLifecycle {
             ApiKeyGenerator apiKeyGenerator,
             AccessProperties access,
             KeyRecoveryProperties recovery,
-            Environment environment) {
+            Environment environment,
+            PeriodicScheduler scheduler) {
+        this.task =
+                scheduler.selfPaced(PeriodicWork.FIRST_KEY, () -> ensureKey() ? PeriodicWork.FIRST_KEY.period() : TICK);
         this.lost = recovery.lostKey();
         this.used = new UsedAdminKeys(NodeDirectory.of(environment));
         this.coordinationGroup = coordinationGroup;
@@ -86,7 +89,7 @@ final class BootstrapKey implements SmartLifecycle {
     @Override
     public void start() {
         if (required) {
-            task.startVirtual();
+            task.start();
         }
     }
 

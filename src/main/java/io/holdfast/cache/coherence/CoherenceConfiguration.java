@@ -20,6 +20,7 @@ import io.holdfast.cluster.NodeRegions;
 import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.ProposalGates;
 import io.holdfast.cluster.ShutdownPhases;
+import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.core.Limit;
 import io.holdfast.core.UsageSource;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -55,6 +56,7 @@ class CoherenceConfiguration {
             CoherenceProperties properties,
             SuspendAwareClock clock,
             NodeRuntime runtime,
+            PeriodicScheduler scheduler,
             MeterRegistry registry) {
         var made = new CoherentGroups(new CoherentGroups.Dependencies(
                 new EntryRouter(groups),
@@ -67,7 +69,8 @@ class CoherenceConfiguration {
                 runtime.heapBytes(),
                 new HomeMeters(registry),
                 new RefreshMeters(registry),
-                coordinationGroup::respondsSlowly));
+                coordinationGroup::respondsSlowly,
+                scheduler));
         for (var state : new CopyState[] {CopyState.SHARED, CopyState.EXCLUSIVE, CopyState.MODIFIED}) {
             Gauge.builder(
                             "holdfast.cache.lines",

@@ -13,7 +13,9 @@ import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.NodeMessenger;
 import io.holdfast.cluster.ProposalGates;
+import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.concurrent.PeriodicTask;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Request;
 import java.time.Duration;
@@ -39,7 +41,6 @@ import org.slf4j.LoggerFactory;
 final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CoherentGroups.class);
-    private static final Duration TICK = Duration.ofMillis(50);
 
     /** The tick interval while no node keeps copies. When reads resume, they go to the home for up to this long. */
     private static final Duration IDLE_TICK = Duration.ofMillis(250);
@@ -60,7 +61,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
     private final ClientCopies clients;
     private final LocalClientLeases clientLeases;
     private final List<Part> parts = new ArrayList<>();
-    private final PeriodicTask ticker = PeriodicTask.selfPaced("cache-leases", TICK, this::tickAll);
+    private final PeriodicTask ticker;
     private volatile boolean closed;
 
     /** The constructor's parameters. */
@@ -75,12 +76,14 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
             long heapBytes,
             HomeMeters meters,
             RefreshMeters refreshMeters,
-            BooleanSupplier isSlow) {}
+            BooleanSupplier isSlow,
+            PeriodicScheduler scheduler) {}
 
     CoherentGroups(Dependencies dependencies) {
         this.entryRouter = dependencies.entryRouter();
         this.nodeMessenger = dependencies.nodeMessenger();
         this.featureLevel = dependencies.featureLevel();
+        this.ticker = dependencies.scheduler().selfPaced(PeriodicWork.CACHE_LEASES, this::tickAll);
         this.isSlow = dependencies.isSlow();
         this.calls = new CoherenceCalls(nodeMessenger, featureLevel);
         this.meters = dependencies.meters();
@@ -128,8 +131,8 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
     /** Returns the delay before the next tick. */
     private Duration tickAll() {
         clients.tick();
-        parts.forEach(this::tick);
-        return isInUse() ? TICK : IDLE_TICK;
+        PeriodicTask.forEach(PeriodicWork.CACHE_LEASES, parts, this::tick);
+        return isInUse() ? PeriodicWork.CACHE_LEASES.period() : IDLE_TICK;
     }
 
     /**
@@ -160,16 +163,9 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
     }
 
     private void tick(Part part) {
-        try {
-            part.home().tick();
-            part.leaseRenewal().tick(isSlow.getAsBoolean());
-            part.node().tick();
-        } catch (RuntimeException e) {
-            LOG.warn(
-                    "a periodic check of {} failed and will be retried",
-                    part.node().group().name(),
-                    e);
-        }
+        part.home().tick();
+        part.leaseRenewal().tick(isSlow.getAsBoolean());
+        part.node().tick();
     }
 
     List<Part> parts() {

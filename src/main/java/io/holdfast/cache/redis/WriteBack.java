@@ -11,6 +11,7 @@ import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.DataGroups;
+import io.holdfast.concurrent.PeriodicWork;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
@@ -33,7 +34,6 @@ final class WriteBack {
 
     private static final Logger LOG = LoggerFactory.getLogger(WriteBack.class);
 
-    static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
     private static final long LEFTOVERS_NANOS = Duration.ofSeconds(30).toNanos();
     private static final int ROUNDS_MAX = 20;
 
@@ -87,7 +87,7 @@ final class WriteBack {
         try {
             return round() ? Duration.ZERO : interval;
         } catch (Unreachable _) {
-            return PAUSE_AFTER_FAILURE;
+            return PeriodicWork.CACHE_WRITE_BACK.period();
         }
     }
 

@@ -8,7 +8,9 @@ import io.holdfast.cache.redis.WriteBackFailure.Kind;
 import io.holdfast.cluster.CircuitBreakers;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.DataGroups;
+import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.concurrent.PeriodicTask;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.diagnosis.FindingSource;
 import io.holdfast.redis.RedisCalls;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -65,8 +67,8 @@ class WriteBackConfiguration {
     }
 
     @Bean
-    PeriodicTask cacheWriteBackTask(WriteBack writeBack) {
-        return PeriodicTask.selfPaced("cache-write-back", WriteBack.PAUSE_AFTER_FAILURE, writeBack::run);
+    PeriodicTask cacheWriteBackTask(PeriodicScheduler scheduler, WriteBack writeBack) {
+        return scheduler.selfPaced(PeriodicWork.CACHE_WRITE_BACK, writeBack::run);
     }
 
     @Bean

@@ -9,7 +9,6 @@ import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.web.LocalViews;
 import io.holdfast.web.NamedGauges;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,8 +17,6 @@ import java.util.function.ToDoubleFunction;
 
 /** Gauges of the cache partitions that this node leads. */
 final class CacheMeters {
-
-    static final Duration PAUSE = Duration.ofSeconds(10);
 
     private final CoordinationGroup coordinationGroup;
     private final CacheRouter cacheRouter;

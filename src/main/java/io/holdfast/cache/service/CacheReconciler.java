@@ -6,7 +6,6 @@ import io.holdfast.cache.CacheLimits;
 import io.holdfast.cache.CacheName;
 import io.holdfast.cache.CacheQuery.ListPartitions;
 import io.holdfast.cache.CacheQueryResult.PartMark;
-import io.holdfast.cache.catalog.CacheCatalogEvent.CacheCatalogTopic;
 import io.holdfast.cache.catalog.CacheDefinition;
 import io.holdfast.cluster.CatalogReconciler;
 import io.holdfast.cluster.CoordinationGroup;
@@ -27,7 +26,6 @@ final class CacheReconciler extends CatalogReconciler {
         super(
                 coordinationGroup,
                 CACHES,
-                new CacheCatalogTopic(),
                 () -> cacheRouter.groups().stream().map(cacheRouter::group).toList());
         this.coordinationGroup = coordinationGroup;
         this.cacheRouter = cacheRouter;

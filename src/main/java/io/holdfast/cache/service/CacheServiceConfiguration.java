@@ -15,7 +15,9 @@ import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.LifecycleStep;
 import io.holdfast.cluster.ShutdownPhases;
 import io.holdfast.cluster.StateMemory;
+import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.concurrent.PeriodicTask;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.web.ParallelCalls;
 import io.holdfast.web.StateMeters;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -88,22 +90,26 @@ class CacheServiceConfiguration {
     }
 
     @Bean
-    PeriodicTask cacheReconciler(CoordinationGroup coordinationGroup, CacheRouter cacheRouter) {
-        return new PeriodicTask(
-                "cache-reconciler", CacheReconciler.PAUSE, new CacheReconciler(coordinationGroup, cacheRouter)::tick);
+    PeriodicTask cacheReconciler(
+            PeriodicScheduler scheduler, CoordinationGroup coordinationGroup, CacheRouter cacheRouter) {
+        return scheduler.task(PeriodicWork.CACHE_RECONCILER, new CacheReconciler(coordinationGroup, cacheRouter)::tick);
     }
 
     @Bean
-    PeriodicTask cacheMeters(CoordinationGroup coordinationGroup, CacheRouter cacheRouter, MeterRegistry meters) {
-        return new PeriodicTask(
-                "cache-meters", CacheMeters.PAUSE, new CacheMeters(coordinationGroup, cacheRouter, meters)::measure);
+    PeriodicTask cacheMeters(
+            PeriodicScheduler scheduler,
+            CoordinationGroup coordinationGroup,
+            CacheRouter cacheRouter,
+            MeterRegistry meters) {
+        return scheduler.task(
+                PeriodicWork.CACHE_METERS, new CacheMeters(coordinationGroup, cacheRouter, meters)::measure);
     }
 
     /** The local catalog may lag, so a missing cache is looked up linearizably. */
     @Bean
-    PeriodicTask cacheCounterCleanup(CacheRouter cacheRouter, CounterCleanup counters) {
+    PeriodicTask cacheCounterCleanup(PeriodicScheduler scheduler, CacheRouter cacheRouter, CounterCleanup counters) {
         Predicate<CacheName> exists = cache -> cacheRouter.known(cache) != null || cacheRouter.find(cache) != null;
-        return new PeriodicTask("cache-counter-reconciler", CacheMeters.PAUSE, () -> counters.retain(exists));
+        return scheduler.task(PeriodicWork.CACHE_COUNTERS, () -> counters.retain(exists));
     }
 
     @Bean
@@ -113,8 +119,8 @@ class CacheServiceConfiguration {
     }
 
     @Bean
-    PeriodicTask memoryEvictionTask(MemoryEviction eviction) {
-        return PeriodicTask.selfPaced("cache-memory", MemoryEviction.ROUND, eviction::round);
+    PeriodicTask memoryEvictionTask(PeriodicScheduler scheduler, MemoryEviction eviction) {
+        return scheduler.selfPaced(PeriodicWork.CACHE_MEMORY, eviction::round);
     }
 
     @Bean

@@ -7,6 +7,7 @@ import io.holdfast.cache.CacheQuery;
 import io.holdfast.cache.CacheQueryResult.DisposableRows;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.StateMemory;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.core.FeatureBound;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  */
 final class MemoryEviction {
 
-    static final Duration ROUND = Duration.ofSeconds(1);
+    static final Duration ROUND = PeriodicWork.CACHE_MEMORY.period();
 
     /** The share of the memory limit above which entries are evicted. */
     static final int START_PERCENT = 65;

@@ -8,7 +8,9 @@ import io.holdfast.cluster.DataGroups;
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.QueueMirrorControl;
+import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.concurrent.PeriodicTask;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.diagnosis.FindingSource;
 import io.holdfast.redis.RedisCalls;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -66,8 +68,8 @@ class MirrorConfiguration {
     }
 
     @Bean
-    PeriodicTask queueMirrorTask(MirrorWorker worker) {
-        return PeriodicTask.selfPaced("queue-mirror", MirrorWorker.PAUSE_AFTER_FAILURE, worker::run);
+    PeriodicTask queueMirrorTask(PeriodicScheduler scheduler, MirrorWorker worker) {
+        return scheduler.selfPaced(PeriodicWork.QUEUE_MIRROR, worker::run);
     }
 
     @Bean

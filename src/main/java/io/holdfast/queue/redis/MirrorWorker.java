@@ -3,6 +3,7 @@ package io.holdfast.queue.redis;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.QueueMirrorControl;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.redis.RedisCalls;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
@@ -21,8 +22,6 @@ final class MirrorWorker implements QueueMirrorControl {
     private static final Logger LOG = LoggerFactory.getLogger(MirrorWorker.class);
     /** Prefix of the mirror's owner id while the owning cluster is restoring another cluster's queues. */
     private static final String RESTORING = "restoring:";
-
-    static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
 
     private final CoordinationGroup coordinationGroup;
     private final MirrorStore store;
@@ -58,7 +57,7 @@ final class MirrorWorker implements QueueMirrorControl {
         } catch (MirrorStore.Unreachable e) {
             isReplica = RedisCalls.isFromReplica(e);
             become(State.UNREACHABLE, owner, String.valueOf(e.getMessage()));
-            return PAUSE_AFTER_FAILURE;
+            return PeriodicWork.QUEUE_MIRROR.period();
         }
     }
 

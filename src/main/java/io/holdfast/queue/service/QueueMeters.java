@@ -4,7 +4,6 @@ import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.queue.QueueQueryResult.Flow;
 import io.holdfast.web.NamedGauges;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,8 +13,6 @@ import java.util.stream.Stream;
 
 /** Gauges of the shards that this node leads. */
 final class QueueMeters {
-
-    static final Duration PAUSE = Duration.ofSeconds(10);
 
     private final CoordinationGroup coordinationGroup;
     private final ShardRouter shardRouter;

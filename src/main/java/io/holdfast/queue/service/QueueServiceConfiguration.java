@@ -1,7 +1,9 @@
 package io.holdfast.queue.service;
 
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.concurrent.PeriodicTask;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.queue.catalog.QueueCatalogMachine;
 import io.holdfast.queue.catalog.QueueCatalogPrimitive;
 import io.holdfast.web.MonitoringProperties;
@@ -36,19 +38,20 @@ class QueueServiceConfiguration {
     }
 
     @Bean
-    PeriodicTask shardReconciler(CoordinationGroup coordinationGroup, ShardRouter shardRouter) {
-        return new PeriodicTask(
-                "shard-reconciler", ShardReconciler.PAUSE, new ShardReconciler(coordinationGroup, shardRouter)::tick);
+    PeriodicTask shardReconciler(
+            PeriodicScheduler scheduler, CoordinationGroup coordinationGroup, ShardRouter shardRouter) {
+        return scheduler.task(PeriodicWork.SHARD_RECONCILER, new ShardReconciler(coordinationGroup, shardRouter)::tick);
     }
 
     @Bean
     PeriodicTask queueMeters(
+            PeriodicScheduler scheduler,
             CoordinationGroup coordinationGroup,
             ShardRouter shardRouter,
             MeterRegistry meters,
             MonitoringProperties monitoring) {
         var queueMeters = new QueueMeters(coordinationGroup, shardRouter, meters, monitoring.queuesMax());
-        return new PeriodicTask("queue-meters", QueueMeters.PAUSE, queueMeters::measure);
+        return scheduler.task(PeriodicWork.QUEUE_METERS, queueMeters::measure);
     }
 
     @Bean

@@ -3,7 +3,9 @@ package io.holdfast.queue.service;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.NodeChannels;
 import io.holdfast.cluster.NodeRuntime;
+import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.concurrent.PeriodicTask;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.queue.ScheduleRow;
 import io.holdfast.web.MonitoringProperties;
 import io.holdfast.web.NamedGauges;
@@ -31,20 +33,21 @@ class ScheduleConfiguration {
     }
 
     @Bean
-    PeriodicTask scheduleTrigger(ShardRouter shardRouter, ScheduleClock clock) {
+    PeriodicTask scheduleTrigger(PeriodicScheduler scheduler, ShardRouter shardRouter, ScheduleClock clock) {
         var trigger = new ScheduleTrigger(shardRouter::groups, clock, Thread::startVirtualThread);
-        return PeriodicTask.selfPaced("schedule-trigger", ScheduleTrigger.PAUSE, trigger::tick);
+        return scheduler.selfPaced(PeriodicWork.SCHEDULE_TRIGGER, trigger::tick);
     }
 
     @Bean
     PeriodicTask scheduleMeters(
+            PeriodicScheduler scheduler,
             CoordinationGroup coordinationGroup,
             ShardRouter shardRouter,
             MeterRegistry meters,
             MonitoringProperties monitoring,
             NodeRuntime runtime) {
         var gauges = gauges(meters, runtime.clock());
-        return new PeriodicTask("schedule-meters", QueueMeters.PAUSE, () -> {
+        return scheduler.task(PeriodicWork.SCHEDULE_METERS, () -> {
             var byQueue = ScheduleOperations.scan(
                     shardRouter.groups(), (group, query) -> group.leads() ? group.askLocal(query) : null);
             var labels = new QueueLabels(monitoring.queuesMax());
@@ -62,7 +65,9 @@ class ScheduleConfiguration {
     }
 
     private static boolean needsAttention(ScheduleRow row, InstantSource clock) {
-        return row.status().isSkipping() || latenessMillis(row, clock) > QueueMeters.PAUSE.toMillis();
+        return row.status().isSkipping()
+                || latenessMillis(row, clock)
+                        > PeriodicWork.SCHEDULE_METERS.period().toMillis();
     }
 
     static long latenessMillis(ScheduleRow row, InstantSource clock) {

@@ -3,6 +3,7 @@ package io.holdfast.queue.service;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.NoRoomException;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.core.FeatureMissingException;
 import io.holdfast.core.Request;
 import io.holdfast.queue.ScheduleCommand;
@@ -30,7 +31,7 @@ import org.slf4j.LoggerFactory;
 final class ScheduleTrigger {
 
     /** The longest time until a new schedule or a new leadership is noticed. */
-    static final Duration PAUSE = Duration.ofMillis(200);
+    static final Duration PAUSE = PeriodicWork.SCHEDULE_TRIGGER.period();
 
     private static final Logger LOG = LoggerFactory.getLogger(ScheduleTrigger.class);
 

@@ -11,7 +11,6 @@ import io.holdfast.queue.QueueName;
 import io.holdfast.queue.QueueQuery.ListShards;
 import io.holdfast.queue.QueueQueryResult.ShardMark;
 import io.holdfast.queue.Shard;
-import io.holdfast.queue.catalog.QueueCatalogEvent.QueueCatalogTopic;
 import io.holdfast.queue.catalog.QueueDefinition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,7 +26,7 @@ final class ShardReconciler extends CatalogReconciler {
     private final ShardRouter shardRouter;
 
     ShardReconciler(CoordinationGroup coordinationGroup, ShardRouter shardRouter) {
-        super(coordinationGroup, CATALOG, new QueueCatalogTopic(), shardRouter::groups);
+        super(coordinationGroup, CATALOG, shardRouter::groups);
         this.coordinationGroup = coordinationGroup;
         this.shardRouter = shardRouter;
     }

@@ -1,7 +1,9 @@
 package io.holdfast.raft.group;
 
 import io.holdfast.cluster.NoRoomException;
+import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.concurrent.PeriodicTask;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.core.Limit;
 import io.holdfast.core.Request;
 import io.holdfast.core.UsageReport;
@@ -35,7 +37,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DiskLimit implements UsageSource {
 
-    private static final long TICK_MILLIS = 100;
+    private static final long TICK_MILLIS = PeriodicWork.DISK_SPACE.period().toMillis();
     private static final long TICK_MILLIS_MAX = 500;
 
     /** The highest assumed write rate, 4 GB/s. The next check runs before the disk could fill up at this rate. */
@@ -49,7 +51,7 @@ public final class DiskLimit implements UsageSource {
     private final SharedStorage sharedStorage;
     private final MetadataRepair files;
     private final Supplier<MemoryLimit> memoryLimit;
-    private final PeriodicTask watch = PeriodicTask.selfPaced("disk-watch", Duration.ofMillis(TICK_MILLIS), this::tick);
+    private final PeriodicTask watch;
     private Supplier<List<LocalGroup>> groups = List::of;
     private Predicate<String> isAlive = _ -> false;
 
@@ -62,7 +64,9 @@ public final class DiskLimit implements UsageSource {
             ConsensusProperties tuning,
             LogBudget budget,
             SharedStorage sharedStorage,
-            Supplier<MemoryLimit> memoryLimit) {
+            Supplier<MemoryLimit> memoryLimit,
+            PeriodicScheduler scheduler) {
+        this.watch = scheduler.selfPaced(PeriodicWork.DISK_SPACE, this::tick);
         this.dataDir = dataDir;
         this.space = DiskSpace.of(tuning, dataDir.toFile().getTotalSpace(), () -> usable(dataDir));
         this.budget = budget;

@@ -5,6 +5,7 @@ import io.holdfast.cluster.LinkMonitor;
 import io.holdfast.raft.config.ConsensusProperties;
 import io.holdfast.raft.config.ElectionTimeout;
 import io.holdfast.raft.peer.PeerClients;
+import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.RoundTrips;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,8 +27,6 @@ import org.slf4j.LoggerFactory;
  * keeps a long round trip in a file for its next start.
  */
 public final class ElectionTuner implements LinkMonitor {
-
-    public static final Duration TICK = Duration.ofSeconds(1);
 
     static final String FILE = "round-trip";
 
@@ -98,7 +97,7 @@ public final class ElectionTuner implements LinkMonitor {
         for (int ping = 0; ping < PINGS; ping++) {
             long sentNanos = System.nanoTime();
             boolean failed = peerClients
-                    .ping(address, PING_MILLIS)
+                    .ping(address, new PeerRequest.Ping(), PING_MILLIS)
                     .handle((_, failure) -> failure != null)
                     .join();
             if (failed || suitsDefault(Duration.ofNanos(System.nanoTime() - sentNanos))) {
@@ -107,7 +106,7 @@ public final class ElectionTuner implements LinkMonitor {
         }
     }
 
-    /** Updates the file if the round trip has changed by more than a tenth; called every {@link #TICK}. */
+    /** Updates the file if the round trip has changed by more than a tenth. */
     public synchronized void tick() {
         var addresses = members.get();
         var roundTrip = longest(addresses);

@@ -1,58 +1,49 @@
 package io.holdfast.raft.group;
 
+import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.concurrent.PeriodicTask;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.raft.log.LeaderClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/**
- * The one thread that runs the periodic work of all groups. With a thread for each group, an idle node would be busy
- * with wake-ups alone.
- */
+/** Runs the timers of all groups, and sleeps until their next deadline. */
 public final class GroupTicker implements AutoCloseable {
 
-    /**
-     * A node that leads no group has no deadlines, so it ticks less often. Shorter than the maximum step of the {@link
-     * LeaderClock}.
-     */
-    private static final Duration FOLLOWER_PAUSE = Duration.ofMillis(200);
+    /** A node that leads no group has no deadlines. Shorter than the maximum step of the {@link LeaderClock}. */
+    private static final long FOLLOWER_PAUSE_MILLIS = 200;
 
-    private static final Duration LEADER_PAUSE = Duration.ofMillis(LeaderClock.TICK_MILLIS);
-    private static final Logger LOG = LoggerFactory.getLogger(GroupTicker.class);
+    /** Half of the maximum step of the {@link LeaderClock}, so that a late wake-up loses no time. */
+    private static final long LEADER_PAUSE_MILLIS_MAX = 125;
+
+    /** A deadline may be noticed this late, so that deadlines in close succession share one log entry. */
+    private static final Duration PRECISION = PeriodicWork.GROUP_TIMERS.period();
 
     private final Supplier<List<LocalGroup>> groups;
-    private final PeriodicTask task = PeriodicTask.selfPaced("pulse", LEADER_PAUSE, this::tickAll);
+    private final PeriodicTask task;
 
-    public GroupTicker(Supplier<List<LocalGroup>> groups) {
+    public GroupTicker(Supplier<List<LocalGroup>> groups, PeriodicScheduler scheduler) {
         this.groups = groups;
+        this.task = scheduler.selfPaced(PeriodicWork.GROUP_TIMERS, this::tickAll);
     }
 
     public void start() {
-        task.startAfter(pause());
+        task.startAfter(PRECISION);
     }
 
     private Duration tickAll() {
-        groups.get().forEach(GroupTicker::tick);
-        return pause();
-    }
-
-    private Duration pause() {
-        return leads() ? LEADER_PAUSE : FOLLOWER_PAUSE;
-    }
-
-    private boolean leads() {
-        return groups.get().stream().anyMatch(group -> group.leaderTasks().isLeading());
-    }
-
-    private static void tick(LocalGroup group) {
-        try {
-            group.tick();
-        } catch (RuntimeException e) {
-            LOG.warn("the periodic work of group={} failed and will be retried", group.name(), e);
+        var all = groups.get();
+        PeriodicTask.forEach(PeriodicWork.GROUP_TIMERS, all, LocalGroup::tick);
+        long pauseMillis = FOLLOWER_PAUSE_MILLIS;
+        for (var group : all) {
+            if (group.leaderTasks().isLeading()) {
+                long remaining = group.leaderTasks().millisUntilDeadline(() -> task.runWithin(PRECISION));
+                pauseMillis =
+                        Math.min(pauseMillis, Math.clamp(remaining, PRECISION.toMillis(), LEADER_PAUSE_MILLIS_MAX));
+            }
         }
+        return Duration.ofMillis(pauseMillis);
     }
 
     @Override

@@ -11,9 +11,7 @@ import io.holdfast.core.Request;
 import io.holdfast.core.UsageReport;
 import io.holdfast.core.UsageSource;
 import io.holdfast.raft.config.MemoryProperties;
-import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
-import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.storage.DiskSpace;
 import java.util.ArrayList;
@@ -46,20 +44,16 @@ public final class MemoryLimit implements StateMemory, UsageSource {
      */
     private static final int GUARANTEED_DIVISOR = 4;
 
-    private static final long RPC_TIMEOUT_MILLIS = 2_000;
-
     /** A node that has not answered this many requests in a row counts as unreachable. */
     private static final int UNANSWERED_MAX = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(MemoryLimit.class);
 
     private final PeerDirectory peerDirectory;
-    private final PeerClients peerClients;
     private final Supplier<List<LocalGroup>> groups;
     private final Supplier<DiskSpace.Room> disk;
     private final LongAdder refusals = new LongAdder();
     private final Map<String, Report> reports = new ConcurrentHashMap<>();
-    private final Set<String> asked = ConcurrentHashMap.newKeySet();
     private final HeapMeasurement heap = new HeapMeasurement();
     private final MemoryShares shares = new MemoryShares();
     private volatile long share;
@@ -119,12 +113,10 @@ public final class MemoryLimit implements StateMemory, UsageSource {
      */
     public MemoryLimit(
             PeerDirectory peerDirectory,
-            PeerClients peerClients,
             Supplier<List<LocalGroup>> groups,
             Supplier<DiskSpace.Room> disk,
             long heapBytes) {
         this.peerDirectory = peerDirectory;
-        this.peerClients = peerClients;
         this.groups = groups;
         this.disk = disk;
         allow(maxBytesOf(heapBytes, MemoryProperties.PERCENT_DEFAULT));
@@ -140,7 +132,7 @@ public final class MemoryLimit implements StateMemory, UsageSource {
         maxBytes = bytes;
     }
 
-    /** Measures the state, and asks the other nodes for their capacity; called about every second. */
+    /** Measures the state, and compares it with the capacity of each node; called about every second. */
     public void tick() {
         var sizes = new HashMap<LocalGroup, Long>();
         for (var group : groups.get()) {
@@ -149,7 +141,6 @@ public final class MemoryLimit implements StateMemory, UsageSource {
         usedBytes = sizes.values().stream().mapToLong(Long::longValue).sum();
         maxBytes = heap.stateBytesMax(usedBytes, share / GUARANTEED_DIVISOR, share);
         var others = peerDirectory.others();
-        others.forEach(this::ask);
         reports.keySet().retainAll(others.stream().map(ClusterNode::node).collect(Collectors.toSet()));
 
         var known = new ArrayList<>(List.of(own()));
@@ -181,19 +172,12 @@ public final class MemoryLimit implements StateMemory, UsageSource {
         return node.stateBytes() - node.stateBytesMax() / 100 * percent;
     }
 
-    private void ask(ClusterNode other) {
-        if (asked.add(other.node())) {
-            var unused = peerClients
-                    .ask(other.address(), new PeerRequest.AskCapacity(), RPC_TIMEOUT_MILLIS)
-                    .whenComplete((answer, _) -> {
-                        asked.remove(other.node());
-                        if (answer instanceof PeerResponse.Capacity capacity
-                                && capacity.node().equals(other.node())) {
-                            reports.merge(other.node(), Report.first(capacity), (known, _) -> known.then(capacity));
-                        } else {
-                            reports.computeIfPresent(other.node(), (_, known) -> known.withoutAnswer());
-                        }
-                    });
+    /** Records the outcome of a request for the node's capacity; null if it has failed. */
+    public void heard(String node, PeerResponse.@Nullable Capacity capacity) {
+        if (capacity != null && capacity.node().equals(node)) {
+            reports.merge(node, Report.first(capacity), (known, _) -> known.then(capacity));
+        } else {
+            reports.computeIfPresent(node, (_, known) -> known.withoutAnswer());
         }
     }
 
@@ -240,7 +224,7 @@ public final class MemoryLimit implements StateMemory, UsageSource {
         return !full.isEmpty();
     }
 
-    /** The room on another node's disk, as last reported; nodes of earlier versions report none. */
+    /** The room on another node's disk, as last reported. */
     DiskSpace.Room disk(String node) {
         var known = reports.get(node);
         return known == null ? DiskSpace.Room.AMPLE : known.capacity().disk();

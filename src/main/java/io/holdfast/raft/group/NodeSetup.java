@@ -2,6 +2,7 @@ package io.holdfast.raft.group;
 
 import io.holdfast.cluster.LeaderResponder;
 import io.holdfast.cluster.NodeRuntime;
+import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.core.Primitive;
 import io.holdfast.raft.config.ClusterProperties;
 import io.holdfast.raft.config.ConsensusProperties;
@@ -24,7 +25,8 @@ public record NodeSetup(
         PeerTls tls,
         List<Primitive<?, ?>> primitives,
         List<LeaderResponder> responders,
-        NodeRuntime runtime) {
+        NodeRuntime runtime,
+        PeriodicScheduler scheduler) {
 
     /** The cause and the remedy if an archive is configured that this node does not restore; otherwise null. */
     public @Nullable String restoreWarning() {

@@ -4,10 +4,8 @@ import io.holdfast.cluster.AuditStatus;
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.NodeProbe;
 import io.holdfast.cluster.Symptom.Cause;
-import io.holdfast.concurrent.Saturation;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.diagnosis.Finding;
-import io.holdfast.raft.group.IsolatedCheck;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.ReplicationWatchdog;
 import io.holdfast.raft.membership.ClusterMembership;
@@ -20,7 +18,6 @@ import io.holdfast.raft.plan.TransferReason;
 import io.holdfast.raft.ratis.PeerContacts;
 import io.holdfast.raft.ratis.RatisServer;
 import io.holdfast.raft.storage.SyncTimer;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,6 +44,9 @@ public final class NodeHealth {
     /** @param isPortWaiting whether this node's connection to its own HTTP port is unanswered; must not block */
     public record Sensors(BooleanSupplier isPortWaiting, NodeProbe probe, AuditStatus audit, SyncTimer syncs) {}
 
+    private record Evidence(
+            Map<String, ServiceReport> reports, @Nullable String leader) {}
+
     private final String self;
     private final PeerDirectory directory;
     private final RoundTrips roundTrips;
@@ -61,6 +61,7 @@ public final class NodeHealth {
     private volatile Map<String, Impairment> verdicts = Map.of();
     private long checkedMillis = Long.MIN_VALUE / 2;
     private long foundMillis;
+    private @Nullable Evidence judged;
 
     public NodeHealth(PeerDirectory directory, RoundTrips roundTrips, ClusterMembership membership) {
         this.self = directory.self().node();
@@ -79,14 +80,22 @@ public final class NodeHealth {
         measurement = null;
     }
 
-    /**
-     * Called four times a second by one thread, with a monotonic time.
-     *
-     * @param isRound whether greetings are about to be sent, which happens once a second
-     */
-    public void tick(List<LocalGroup> groups, @Nullable ClusterNode leader, boolean isRound, long nowMillis) {
-        // Sampled before the probes start threads of their own.
-        boolean isSaturated = Saturation.isSaturated();
+    /** Evaluates the last probes, and sends the next. Called every second, by the thread that calls {@link #check}. */
+    public void probe(long nowMillis) {
+        var measuring = measurement;
+        if (measuring != null) {
+            var running = membership.links().reports(nowMillis);
+            measuring.round(probeTargets(running), running.getFirst().unreached(), nowMillis);
+            publish(measuring.report());
+        }
+    }
+
+    private void publish(ServiceReport own) {
+        membership.links().publish(membership.features().agreed() >= FeatureBound.SERVICE_REPORTS ? own : null);
+    }
+
+    /** Called four times a second by one thread, with a monotonic time. */
+    public void check(List<LocalGroup> groups, @Nullable ClusterNode leader, long nowMillis) {
         long stepMillis = Math.min(nowMillis - checkedMillis, STEP_MILLIS_MAX);
         checkedMillis = nowMillis;
         var measuring = measurement;
@@ -94,13 +103,16 @@ public final class NodeHealth {
             membership.links().publish(null);
             return;
         }
-        var running = membership.links().reports(nowMillis);
-        if (isRound) {
-            measuring.round(probeTargets(running), running.getFirst().unreached(), nowMillis);
+        measuring.check(groups, stepMillis);
+        var own = measuring.report();
+        publish(own);
+        var reports = membership.links().serviceReports();
+        reports.put(self, own);
+        var evidence = new Evidence(reports, leader == null ? null : leader.node());
+        if (!verdicts.isEmpty() || !evidence.equals(judged)) {
+            judged = evidence;
+            update(ImpairmentRule.judge(evidence.reports(), evidence.leader()), nowMillis);
         }
-        var own = measuring.check(groups, isSaturated, stepMillis);
-        membership.links().publish(membership.features().agreed() >= FeatureBound.SERVICE_REPORTS ? own : null);
-        update(ImpairmentRule.judge(byNode(own, running), leader == null ? null : leader.node()), nowMillis);
 
         var led = groups.stream().filter(LocalGroup::leads).toList();
         long extensionMillis = extension.next(own.portWaitMillis(), stepMillis);
@@ -119,16 +131,6 @@ public final class NodeHealth {
                 .filter(report ->
                         !report.node().equals(self) && (voters.contains(self) || voters.contains(report.node())))
                 .toList();
-    }
-
-    private Map<String, ServiceReport> byNode(ServiceReport own, List<LinkReport> running) {
-        var reports = new HashMap<>(Map.of(self, own));
-        for (var report : running) {
-            if (report.service() != null) {
-                reports.putIfAbsent(report.node(), report.service());
-            }
-        }
-        return reports;
     }
 
     private void update(Map<String, Impairment> found, long nowMillis) {
@@ -159,9 +161,16 @@ public final class NodeHealth {
                     .leadershipTransfer()
                     .start(group, reason, peer -> !verdicts.containsKey(PeerDirectory.nodeOf(peer)))
                     .thenAccept(outcome -> {
-                        if (outcome == LeadershipTransfer.Outcome.FAILED && reason == TransferReason.FAILED_SERVICE) {
-                            IsolatedCheck.run("step-down", () -> stepDown(group));
+                        if (outcome == LeadershipTransfer.Outcome.FAILED) {
+                            handover.onFailure();
+                            if (reason == TransferReason.FAILED_SERVICE) {
+                                stepDown(group);
+                            }
                         }
+                    })
+                    .exceptionally(failure -> {
+                        LOG.warn("leadership group={} could not be given up: {}", group.name(), failure.getMessage());
+                        return null;
                     });
         }
     }

@@ -1,12 +1,15 @@
 package io.holdfast.raft.health;
 
+import com.sun.management.OperatingSystemMXBean;
 import io.holdfast.cluster.ClusterNode;
+import io.holdfast.concurrent.Saturation;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.peer.LinkReport;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.RoundTrips;
 import io.holdfast.raft.peer.ServiceReport;
 import io.holdfast.raft.peer.ServiceReport.ProbeResult;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +27,12 @@ final class ServiceMeasurement {
     /** A node is busy if it was saturated in this many of the last 32 checks. */
     private static final int SATURATED_CHECKS = 8;
 
+    /** A saturated node that gets less than this share of one processor is starved rather than busy. */
+    private static final double BUSY_CPU_SHARE = 0.15;
+
+    private static final OperatingSystemMXBean SYSTEM =
+            ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+
     /** A node whose report is older has missed a round of greetings, and may be paused. */
     private static final long FRESH_MILLIS = 1_500;
 
@@ -36,7 +45,11 @@ final class ServiceMeasurement {
     private long syncMillis = -1;
     private long uptimeMillis;
     private long portWaitMillis;
+    private long stallMillis;
     private int saturatedChecks;
+    private long cpuNanos = SYSTEM.getProcessCpuTime();
+    private long roundNanos = System.nanoTime();
+    private double cpuShare;
 
     ServiceMeasurement(NodeHealth.Sensors sensors, PeerDirectory directory, RoundTrips roundTrips) {
         this.sensors = sensors;
@@ -44,17 +57,22 @@ final class ServiceMeasurement {
         this.roundTrips = roundTrips;
     }
 
-    ServiceReport check(List<LocalGroup> groups, boolean isSaturated, long stepMillis) {
+    void check(List<LocalGroup> groups, long stepMillis) {
         uptimeMillis += stepMillis;
-        saturatedChecks = (saturatedChecks << 1) | (stepMillis < PUNCTUAL_STEP_MILLIS && isSaturated ? 1 : 0);
+        saturatedChecks =
+                (saturatedChecks << 1) | (stepMillis < PUNCTUAL_STEP_MILLIS && Saturation.isSaturated() ? 1 : 0);
         portWaitMillis = sensors.isPortWaiting().getAsBoolean() ? portWaitMillis + stepMillis : 0;
         var waiting =
                 groups.stream().flatMap(ServiceMeasurement::waitingPosition).toList();
+        stallMillis = disk.stallMillis(waiting, stepMillis);
+    }
+
+    ServiceReport report() {
         return new ServiceReport(
                 isBusy(),
                 sensors.probe().forwardsRequests(),
                 portWaitMillis,
-                disk.stallMillis(waiting, stepMillis),
+                stallMillis,
                 disk.recentStallMillis(),
                 syncMillis,
                 sensors.audit().failure(),
@@ -68,9 +86,10 @@ final class ServiceMeasurement {
         }
         var last = here.getRaftLog().getLastEntryTermIndex();
         long flushed = here.getRaftLog().getFlushIndex();
-        // A leader's replica that stops applying entries waits for its store. That of a follower may just be catching
-        // up.
-        if (group.leads() && group.isApplyStalled()) {
+        // A replica that stops applying its committed entries waits for its store, unless it is loading a snapshot.
+        if (group.isApplyStalled()
+                && group.state().index() < here.getRaftLog().getLastCommittedIndex()
+                && here.getStateMachine().getLifeCycleState().isRunning()) {
             return Stream.of(
                     new DiskLatency.Position(group.name(), group.state().index()));
         }
@@ -85,6 +104,7 @@ final class ServiceMeasurement {
      * @param unreached the nodes that answer no pings, which the rule for blocked links handles
      */
     void round(List<LinkReport> targets, List<String> unreached, long nowMillis) {
+        sampleCpu();
         syncMillis = disk.syncMillis(sensors.syncs().totals(), nowMillis);
         // A series outlasts missing reports, which are frequent while packets are lost.
         series.keySet().retainAll(directory.others());
@@ -112,7 +132,17 @@ final class ServiceMeasurement {
         results = nextResults;
     }
 
+    /** Updates a moving average over about four rounds. */
+    private void sampleCpu() {
+        long cpu = SYSTEM.getProcessCpuTime();
+        long now = System.nanoTime();
+        cpuShare += ((double) (cpu - cpuNanos) / Math.max(1, now - roundNanos) - cpuShare) / 4;
+        cpuNanos = cpu;
+        roundNanos = now;
+    }
+
     private boolean isBusy() {
-        return uptimeMillis < WARM_UP_MILLIS || Integer.bitCount(saturatedChecks) >= SATURATED_CHECKS;
+        return uptimeMillis < WARM_UP_MILLIS
+                || (Integer.bitCount(saturatedChecks) >= SATURATED_CHECKS && cpuShare >= BUSY_CPU_SHARE);
     }
 }

@@ -4,14 +4,13 @@ import java.util.function.LongSupplier;
 
 /**
  * Cluster time on the leader: the last timestamp in the log when the leader became ready (in a data group, the time
- * of the {@link OutageClock}), plus what its monotonic clock has counted since. It is read every {@value #TICK_MILLIS}
- * ms and advances at most {@value #STEP_MILLIS_MAX} ms from one reading to the next, so that a stall of the leader (a
+ * of the {@link OutageClock}), plus what its monotonic clock has counted since. It is read several times a
+ * second and advances at most {@value #STEP_MILLIS_MAX} ms from one reading to the next, so that a stall of the leader (a
  * pause, a suspended machine) does not count: clients that tried to reach it meanwhile are served before anything
  * expires.
  */
 public final class LeaderClock {
 
-    public static final long TICK_MILLIS = 50;
     static final long STEP_MILLIS_MAX = 250;
 
     private final LongSupplier nanos;

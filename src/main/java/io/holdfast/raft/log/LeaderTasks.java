@@ -18,6 +18,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** The periodic tasks of a leader: advances cluster time when a deadline is due, and expires silent sessions. */
@@ -57,6 +58,7 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
 
     private final AtomicInteger handovers = new AtomicInteger();
 
+    private final AtomicReference<@Nullable Runnable> onNextEntry = new AtomicReference<>();
     private CompletableFuture<?> ticking = CompletableFuture.completedFuture(null);
     private volatile boolean closed;
     private volatile @Nullable OutageClock outageClock;
@@ -123,6 +125,10 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
         if (!isLeading()) {
             return;
         }
+        var listener = onNextEntry.getAndSet(null);
+        if (listener != null) {
+            listener.run();
+        }
         long now = clock.tick();
         for (var event : entryOutcome.events()) {
             switch (event) {
@@ -156,7 +162,7 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
         }
     }
 
-    /** Runs the due tasks, and never blocks. Called by one thread, every {@value LeaderClock#TICK_MILLIS} ms. */
+    /** Runs the due tasks, and never blocks. Called by one thread. */
     public void tick() {
         var outages = outageClock;
         if (outages != null && state.hasTime()) {
@@ -170,6 +176,17 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
                 expire(through, now);
             }
         }
+    }
+
+    /**
+     * The time until {@link #tick} has work to do; zero if that is unknown.
+     *
+     * @param onChange is run once by the next entry, which may set an earlier deadline
+     */
+    public long millisUntilDeadline(Runnable onChange) {
+        onNextEntry.set(onChange);
+        var deadline = state.peek(Replica::nextDeadline);
+        return deadline == null ? 0 : Math.min(deadline.orElse(Long.MAX_VALUE), timers.nextDueMillis()) - clock.tick();
     }
 
     /**

@@ -78,6 +78,11 @@ final class SessionTimers {
         dueAt(nowMillis + ttlMillis);
     }
 
+    /** No session expires before this time. */
+    long nextDueMillis() {
+        return dueMillis.get();
+    }
+
     private void dueAt(long millis) {
         dueMillis.accumulateAndGet(millis, Math::min);
     }

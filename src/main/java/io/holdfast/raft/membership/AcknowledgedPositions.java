@@ -1,8 +1,6 @@
 package io.holdfast.raft.membership;
 
 import io.holdfast.raft.group.LocalGroup;
-import io.holdfast.raft.peer.PeerClients;
-import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest.ReportPositions;
 import io.holdfast.raft.peer.PeerResponse.Acknowledged;
 import io.holdfast.raft.peer.PeerResponse.Acknowledgement;
@@ -15,6 +13,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
@@ -28,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AcknowledgedPositions {
 
-    private static final long REPORT_MILLIS = 5_000;
-    private static final long TIMEOUT_MILLIS = 2_000;
-
     /**
      * The number of earlier positions to keep. A node whose query is delayed needs the positions from before its
      * start, and queries within seconds of reconnecting.
@@ -39,18 +35,17 @@ public final class AcknowledgedPositions {
 
     private record Observation(long index, long term, long nanos) {}
 
-    private final PeerDirectory peerDirectory;
-    private final PeerClients peerClients;
+    private record Received(ReportPositions report, long nanos) {}
+
     private final Supplier<List<LocalGroup>> groups;
 
     /** The positions of each peer by group, in ascending order. Guarded by this object. */
     private final Map<String, Map<String, Deque<Observation>>> known = new HashMap<>();
 
-    private long reportedMillis = Long.MIN_VALUE / 2;
+    /** The reports that are not recorded yet, by peer. Recording reads the log, which may wait for the disk. */
+    private final Map<String, Received> received = new ConcurrentHashMap<>();
 
-    AcknowledgedPositions(PeerDirectory peerDirectory, PeerClients peerClients, Supplier<List<LocalGroup>> groups) {
-        this.peerDirectory = peerDirectory;
-        this.peerClients = peerClients;
+    AcknowledgedPositions(Supplier<List<LocalGroup>> groups) {
         this.groups = groups;
     }
 
@@ -59,6 +54,10 @@ public final class AcknowledgedPositions {
      * forgets them.
      */
     void observe() {
+        received.forEach((peer, one) -> {
+            record(one.report(), one.nanos());
+            received.remove(peer, one);
+        });
         for (var group : groups.get()) {
             var here = group.division();
             if (here != null) {
@@ -123,36 +122,34 @@ public final class AcknowledgedPositions {
         }
     }
 
-    /** Reports this node's own positions to all others when a report is due; called about every second. */
-    void tick(String peer, long nowMillis) {
-        if (nowMillis - reportedMillis < REPORT_MILLIS) {
-            return;
-        }
-        reportedMillis = nowMillis;
+    /** This node's own positions; null if it is a member of no group. */
+    public @Nullable ReportPositions own() {
+        String peer = null;
         var own = new ArrayList<Position>();
         for (var group : groups.get()) {
             var here = group.division();
             if (here != null && group.isMember()) {
+                peer = here.getId().toString();
                 var log = here.getRaftLog();
                 own.add(new Position(group.name(), Math.min(log.getFlushIndex(), log.getLastCommittedIndex())));
             }
         }
-        if (!own.isEmpty()) {
-            var report = new ReportPositions(peer, own);
-            for (var other : peerDirectory.others()) {
-                var unused = peerClients.ask(other.address(), report, TIMEOUT_MILLIS);
-            }
-        }
+        return peer == null ? null : new ReportPositions(peer, own);
+    }
+
+    /** Accepts a report, without blocking. */
+    public void heard(ReportPositions report) {
+        received.put(report.peer(), new Received(report, System.nanoTime()));
     }
 
     /** Records a report, and forgets the groups that the peer has left. */
-    public void heard(ReportPositions report) {
+    private void record(ReportPositions report, long nanos) {
         retain(report.peer(), report.positions().stream().map(Position::group).toList());
         var divisions = new HashMap<String, RaftServer.@Nullable Division>();
         groups.get().forEach(group -> divisions.put(group.name(), group.division()));
         for (var position : report.positions()) {
             long term = termAt(divisions.get(position.group()), position.index());
-            note(report.peer(), position.group(), new Observation(position.index(), term, System.nanoTime()));
+            note(report.peer(), position.group(), new Observation(position.index(), term, nanos));
         }
     }
 

@@ -7,9 +7,9 @@ import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.NodeStatus;
 import io.holdfast.cluster.PeerState;
 import io.holdfast.cluster.RaftGroupView;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.nodes.NodeRole;
-import io.holdfast.raft.group.IsolatedCheck;
 import io.holdfast.raft.group.LeaderLossDetector;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
@@ -24,9 +24,13 @@ import io.holdfast.raft.peer.UpgradeAgreement;
 import io.holdfast.raft.plan.LeaderSelection;
 import io.holdfast.store.Identity;
 import io.holdfast.wire.Codec;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -84,7 +88,7 @@ public final class ClusterMembership {
             Supplier<List<LocalGroup>> groups) {
         this.peerDirectory = setup.members();
         this.node = node;
-        this.acknowledgedPositions = new AcknowledgedPositions(peerDirectory, peerClients, groups);
+        this.acknowledgedPositions = new AcknowledgedPositions(groups);
         this.leaderLossDetector =
                 new LeaderLossDetector(groups, peerClients, setup.runtime().sockets());
         peerClients.onDisconnect(leaderLossDetector::disconnected);
@@ -132,13 +136,7 @@ public final class ClusterMembership {
         this.maintenance = new MembershipMaintenance(
                 node,
                 new MembershipMaintenance.Dependencies(
-                        peerDirectory,
-                        nodeRegistry,
-                        clusterBootstrap,
-                        peerClients,
-                        failureDetector,
-                        metadataCopy,
-                        greetings),
+                        peerDirectory, nodeRegistry, clusterBootstrap, peerClients, metadataCopy, greetings),
                 groups);
     }
 
@@ -255,9 +253,18 @@ public final class ClusterMembership {
                         >= voters;
     }
 
-    /** The data groups that this node leads, as it reports them to others. */
-    public List<PeerResponse.Led> led() {
-        return LeaderHints.own(groups.get().stream().skip(1).toList());
+    /** The leaders that this node reports to others. */
+    public PeerResponse.Pong pong() {
+        var group = coordination();
+        var leader = group == null ? null : group.leader();
+        return new PeerResponse.Pong(
+                peerDirectory.self().node(),
+                leader == null ? "" : leader.node(),
+                LeaderHints.own(groups.get().stream().skip(1).toList()));
+    }
+
+    public FailureDetector failureDetector() {
+        return failureDetector;
     }
 
     /**
@@ -316,27 +323,41 @@ public final class ClusterMembership {
         return isUpToDate;
     }
 
-    /**
-     * Does the periodic work of membership: removals, replica assignment and migration, failure detection. Called about
-     * every second with a monotonic time.
-     */
-    public void maintain(long nowMillis) {
-        var all = groups.get();
-        if (!all.isEmpty()) {
-            boolean areAllAlive =
-                    peerDirectory.others().stream().map(ClusterNode::peer).allMatch(this::isAlive);
-            // Before the pings: a node of another cluster declines them, which closes the connection.
-            IsolatedCheck.run("greetings", () -> greetings.tick(all, !areAllAlive));
-            IsolatedCheck.run("founder", () -> founderGuard.tick(all.getFirst()));
-            IsolatedCheck.run("links", () -> links.tick(nowMillis));
-            IsolatedCheck.run("membership decisions", executor::tick);
-            IsolatedCheck.run("leader load", () -> leaderLoadMonitor.tick(all, nowMillis));
-            if (features.agreed() >= FeatureBound.TOPOLOGY) {
-                IsolatedCheck.run("registration", () -> registration.tick(all.getFirst()));
+    /** The other periodic tasks of membership. Each receives a monotonic time in milliseconds. */
+    public Map<PeriodicWork, LongConsumer> periodicWork() {
+        var work = new EnumMap<PeriodicWork, LongConsumer>(PeriodicWork.class);
+        work.put(PeriodicWork.GREETINGS, inCluster((all, _) -> greetings.tick(all.getFirst(), !areAllAlive())));
+        work.put(PeriodicWork.FOUNDER_NOTICE, inCluster((all, _) -> founderGuard.tick(all.getFirst())));
+        work.put(PeriodicWork.LINKS, inCluster((_, now) -> links.tick(now)));
+        work.put(PeriodicWork.MEMBERSHIP, inCluster((all, _) -> {
+            greetings.observeLeaders(all);
+            executor.tick();
+        }));
+        work.put(PeriodicWork.LEADER_LOAD, inCluster(leaderLoadMonitor::tick));
+        work.put(PeriodicWork.REGISTRATION, inCluster(this::register));
+        work.put(PeriodicWork.ADDRESSES, inCluster((_, _) -> greetings.storeAddresses()));
+        return work;
+    }
+
+    /** Skips the task until this node knows its cluster. */
+    private LongConsumer inCluster(ObjLongConsumer<List<LocalGroup>> task) {
+        return nowMillis -> {
+            var all = groups.get();
+            if (!all.isEmpty()) {
+                task.accept(all, nowMillis);
             }
+        };
+    }
+
+    private boolean areAllAlive() {
+        return peerDirectory.others().stream().map(ClusterNode::peer).allMatch(this::isAlive);
+    }
+
+    private void register(List<LocalGroup> all, long nowMillis) {
+        maintenance.tick(all.getFirst(), nowMillis);
+        if (features.agreed() >= FeatureBound.TOPOLOGY) {
+            registration.tick(all.getFirst());
         }
-        IsolatedCheck.run("peers", () -> maintenance.tick(nowMillis));
-        acknowledgedPositions.tick(node.identity().get().peer(), nowMillis);
     }
 
     /** Whether the peer is the current one of its node, and the node is alive. */

@@ -288,7 +288,8 @@ public final class DataGroupMembership {
 
     private static void pause(long millis) {
         try {
-            Thread.sleep(millis);
+            // All groups of an idle node wake up together.
+            Thread.sleep(millis == POLL_MILLIS ? millis - Math.floorMod(now(), millis) : millis);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -8,7 +8,9 @@ import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerResponse;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,7 +26,6 @@ public final class FailureDetector {
     static final long SUSPECT_MILLIS = 2_500;
     static final long FAILED_MILLIS = 5_000;
 
-    private static final long TIMEOUT_MILLIS = 2_000;
     private static final Logger LOG = LoggerFactory.getLogger("io.holdfast.story");
 
     /**
@@ -59,16 +60,18 @@ public final class FailureDetector {
 
     /**
      * Pings all other nodes, and logs which have failed or come back; called about every second with a monotonic time.
+     *
+     * @param ping sends the request; a running node responds with a {@link PeerResponse.Pong}
      */
-    public void tick(long nowMillis) {
+    public void tick(long nowMillis, Function<ClusterNode, CompletableFuture<PeerResponse>> ping) {
         now = nowMillis;
         leaderHints.tick(nowMillis);
         var others = peerDirectory.others();
         for (var other : others) {
             marks.putIfAbsent(other.node(), new Contact(nowMillis, Contact.NEVER));
             logState(other.node(), nowMillis);
-            if (inFlight.add(other.node())) {
-                ask(other);
+            if (!inFlight.contains(other.node())) {
+                observe(other, ping.apply(other));
             }
         }
         var names = others.stream().map(ClusterNode::node).collect(Collectors.toSet());
@@ -80,8 +83,9 @@ public final class FailureDetector {
                 .retain(others.stream().map(ClusterNode::address).collect(Collectors.toSet()));
     }
 
-    private void ask(ClusterNode other) {
-        var unused = peerClients.ping(other.address(), TIMEOUT_MILLIS).whenComplete((answer, failure) -> {
+    private void observe(ClusterNode other, CompletableFuture<PeerResponse> response) {
+        inFlight.add(other.node());
+        var unused = response.whenComplete((answer, failure) -> {
             errors.compute(other.node(), (_, _) -> failure == null ? null : ConnectionErrors.describe(failure));
             inFlight.remove(other.node());
             if (answer instanceof PeerResponse.Pong pong && pong.node().equals(other.node())) {

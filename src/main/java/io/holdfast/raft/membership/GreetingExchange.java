@@ -1,6 +1,7 @@
 package io.holdfast.raft.membership;
 
 import io.holdfast.cluster.ClusterNode;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
@@ -18,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,13 +30,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Exchanges {@link GreetingMessage}s with the other nodes, which works without a leader. See docs/internals/membership.md. */
+/**
+ * Exchanges {@link GreetingMessage}s with the other nodes, which works without a leader. Between processes that know each
+ * other, greetings travel in heartbeats. See docs/internals/membership.md.
+ */
 public final class GreetingExchange {
 
     private static final long TIMEOUT_MILLIS = 2_000;
 
     /** Shorter, so that the claimant still waits for the verdict. */
     private static final long PROBE_MILLIS = 1_500;
+
+    private static final String OUTDATED =
+            "runs a release before 0.1.0-M6. Upgrade all nodes to 0.1.0-M6 first, or stop all nodes and start them with this version";
 
     private static final Logger LOG = LoggerFactory.getLogger(GreetingExchange.class);
 
@@ -59,6 +67,9 @@ public final class GreetingExchange {
 
     /** The latest greeting of each node that has not failed. */
     private final Map<String, Received> latest = new ConcurrentHashMap<>();
+
+    /** The addresses at which the last heartbeat has exchanged greetings. */
+    private final Set<String> greetedByHeartbeat = ConcurrentHashMap.newKeySet();
 
     /** Whether this process is exiting in favor of another. It then claims nothing, which could stop that one too. */
     private volatile boolean isDisplaced;
@@ -118,31 +129,71 @@ public final class GreetingExchange {
         }
     }
 
-    /**
-     * Called about every second.
-     *
-     * @param isSearching whether a node does not respond at its current address
-     */
-    void tick(List<LocalGroup> groups, boolean isSearching) {
+    /** Notes the groups in which a leader reaches this node; called every second. */
+    void observeLeaders(List<LocalGroup> groups) {
         for (var group : groups) {
             var view = RaftGroupStatuses.of(group, peerDirectory);
             if (!leaderMillis.containsKey(group.name()) || (view.leader() != null && !view.isCutOff())) {
                 leaderMillis.put(group.name(), nowMillis());
             }
         }
-        var here = groups.getFirst().division();
+    }
+
+    /**
+     * Greets the addresses that heartbeats do not cover; called every second.
+     *
+     * @param isSearching whether a node does not respond at its current address
+     */
+    void tick(LocalGroup coordination, boolean isSearching) {
+        var here = coordination.division();
         var addresses = isSearching
                         || peerDirectory.others().isEmpty()
-                        || (here != null && groups.getFirst().leader() == null)
+                        || (here != null && coordination.leader() == null)
                 ? searchAddresses()
                 : peerDirectory.others().stream().map(ClusterNode::address).toList();
         long now = nowMillis();
         latest.values().removeIf(one -> now - one.millis() > FailureDetector.FAILED_MILLIS);
-        if (!identity.get().removed()) {
+        var remaining = addresses.stream()
+                .filter(address -> !greetedByHeartbeat.contains(address))
+                .toList();
+        greetedByHeartbeat.clear();
+        if (!remaining.isEmpty() && !identity.get().removed()) {
             var voters = here == null ? List.<RaftPeer>of() : here.getRaftConf().getCurrentPeers();
-            var unused = new Round(own(identity.get()), voters, false).greetAll(addresses);
+            var unused = new Round(own(identity.get()), voters, false).greetAll(remaining);
         }
+    }
+
+    void storeAddresses() {
         addressFile.update();
+    }
+
+    /** This node's greeting; null if it claims no name in a cluster. */
+    public @Nullable GreetingMessage forHeartbeat() {
+        var self = identity.get();
+        return claimsName(self) ? own(self) : null;
+    }
+
+    private boolean claimsName(Identity self) {
+        return !self.clusterId().isEmpty() && !self.removed() && !isDisplaced;
+    }
+
+    /** Returns this node's greeting; null if the sender's claim has yet to be judged, which may block. */
+    public @Nullable GreetingMessage answerHeartbeat(@Nullable GreetingMessage theirs) {
+        var self = identity.get();
+        if (theirs == null || !claimsName(self) || !claims.isHolder(theirs)) {
+            return null;
+        }
+        long arrivedNanos = System.nanoTime();
+        var unused = receive(theirs, () -> evidence.greeted(theirs.peer(), arrivedNanos));
+        return own(self);
+    }
+
+    /** Receives the result of another node's {@link #answerHeartbeat}. */
+    public void onHeartbeatResponse(String address, @Nullable GreetingMessage theirs, long sentNanos) {
+        if (theirs != null) {
+            var unused = receive(theirs, () -> evidence.answered(theirs.peer(), sentNanos));
+            greetedByHeartbeat.add(address);
+        }
     }
 
     /** Includes the addresses that others know, because two nodes may each have missed the other's move. */
@@ -179,6 +230,9 @@ public final class GreetingExchange {
         private CompletableFuture<Boolean> greet(String address) {
             return send(address, own, TIMEOUT_MILLIS)
                     .thenAccept(response -> onResponse(address, response))
+                    .exceptionallyCompose(failure -> isAtStart && PeerClients.isUnknownRequest(failure)
+                            ? refuseIfOutdated(address)
+                            : CompletableFuture.failedFuture(failure))
                     .handle((_, failure) -> {
                         if (failure != null) {
                             LOG.debug("the greeting of {} has failed: {}", address, failure.toString());
@@ -218,6 +272,17 @@ public final class GreetingExchange {
         }
     }
 
+    private CompletableFuture<Void> refuseIfOutdated(String address) {
+        return peerClients
+                .ask(address, new PeerRequest.Features(), TIMEOUT_MILLIS)
+                .thenAccept(response -> {
+                    if (response instanceof PeerResponse.Features theirs
+                            && theirs.level() < FeatureBound.LINK_REPORTS) {
+                        onRefused.accept(theirs.node() + " at " + address + ' ' + OUTDATED);
+                    }
+                });
+    }
+
     private void yieldTo(String address) {
         isDisplaced = true;
         onRefused.accept(("%1$s is already running at %2$s, and a name belongs to one process. To add a node, set an"
@@ -227,25 +292,22 @@ public final class GreetingExchange {
     }
 
     private CompletableFuture<PeerResponse> send(String address, GreetingMessage own, long timeoutMillis) {
-        return peerClients
-                .ask(address, new PeerRequest.Greet(own), timeoutMillis)
-                .exceptionallyCompose(failure -> PeerClients.isUnknownRequest(failure)
-                        ? peerClients.ask(address, new PeerRequest.Greet(own.inEarlierForm()), timeoutMillis)
-                        : CompletableFuture.failedFuture(failure));
+        return peerClients.ask(address, new PeerRequest.Greet(own), timeoutMillis);
     }
 
     /** Answers {@link PeerRequest.Greet}. Blocks only if a new process claims a known name. */
     public PeerResponse answer(GreetingMessage theirs) {
         var self = identity.get();
-        if (self.clusterId().isEmpty() || self.removed() || isDisplaced) {
+        if (theirs.process() == null) {
+            return new PeerResponse.Declined("the sender " + OUTDATED);
+        }
+        if (!claimsName(self)) {
             return new PeerResponse.Declined("this node belongs to no cluster");
         }
         long arrivedNanos = System.nanoTime();
         Runnable onAccepted = () -> evidence.greeted(theirs.peer(), arrivedNanos);
         var rejection = theirs.isProbe() ? null : receive(theirs, onAccepted).join();
-        if (theirs.process() == null) {
-            return new PeerResponse.Greeted(own(self).inEarlierForm());
-        }
+
         return rejection == null ? new PeerResponse.Greeted(own(self)) : rejection;
     }
 

@@ -11,6 +11,7 @@ import io.holdfast.raft.plan.LinkMatrix;
 import io.holdfast.raft.plan.LinkMatrix.Link;
 import io.holdfast.raft.plan.Reachability;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -87,6 +88,18 @@ public final class LinkSurvey implements LeaderLinks {
     /** Sets the measurements that this node's reports carry. */
     public void publish(@Nullable ServiceReport own) {
         service = own;
+    }
+
+    /** The latest measurements of the other running nodes, in a new map. */
+    public Map<String, ServiceReport> serviceReports() {
+        var reports = new HashMap<String, ServiceReport>();
+        received.forEach((node, one) -> {
+            var measured = one.report().service();
+            if (measured != null) {
+                reports.put(node, measured);
+            }
+        });
+        return reports;
     }
 
     /** The latest report of each running node, beginning with this one. */

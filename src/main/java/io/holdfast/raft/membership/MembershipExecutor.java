@@ -1,6 +1,7 @@
 package io.holdfast.raft.membership;
 
-import io.holdfast.raft.group.IsolatedCheck;
+import io.holdfast.concurrent.PeriodicTask;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.raft.group.RegistryView;
 import io.holdfast.raft.plan.LedGroup;
 import io.holdfast.raft.plan.MembershipAction;
@@ -66,7 +67,7 @@ final class MembershipExecutor {
     /** Starts the actions that are due, and never blocks. Called about every second by one thread. */
     void tick() {
         var view = operations.view();
-        groups.forEach(group -> IsolatedCheck.run("membership decision", () -> tick(group, view)));
+        PeriodicTask.forEach(PeriodicWork.MEMBERSHIP, groups, group -> tick(group, view));
     }
 
     private void tick(GroupState group, MembershipView view) {

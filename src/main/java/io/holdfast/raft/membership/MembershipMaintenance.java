@@ -47,7 +47,6 @@ public final class MembershipMaintenance {
     private final NodeRegistry nodeRegistry;
     private final ClusterBootstrap clusterBootstrap;
     private final PeerClients peerClients;
-    private final FailureDetector failureDetector;
     private final GreetingExchange greetings;
     private final Supplier<List<LocalGroup>> groups;
     private final AtomicBoolean announcing = new AtomicBoolean();
@@ -61,7 +60,7 @@ public final class MembershipMaintenance {
             NodeRegistry nodeRegistry,
             ClusterBootstrap clusterBootstrap,
             PeerClients peerClients,
-            FailureDetector failureDetector,
+
             MetadataCopy metadataCopy,
             GreetingExchange greetings) {}
 
@@ -72,19 +71,15 @@ public final class MembershipMaintenance {
         this.nodeRegistry = context.nodeRegistry();
         this.clusterBootstrap = context.clusterBootstrap();
         this.peerClients = context.peerClients();
-        this.failureDetector = context.failureDetector();
         this.greetings = context.greetings();
         this.groups = groups;
     }
 
     /** Runs the due tasks; called about every second with a monotonic time. */
-    void tick(long nowMillis) {
-        failureDetector.tick(nowMillis);
-        var all = groups.get();
-        if (!nodeRegistry.hasRegistry() || all.isEmpty()) {
+    void tick(LocalGroup coordination, long nowMillis) {
+        if (!nodeRegistry.hasRegistry()) {
             return;
         }
-        var coordination = all.getFirst();
         boolean hasMetadata = metadataCopy.isInUse() && metadataCopy.recent() != null;
         if (coordination.leader() != null || hasMetadata || leaderSeenMillis == Long.MIN_VALUE) {
             leaderSeenMillis = nowMillis;

@@ -67,9 +67,7 @@ final class NameClaims {
 
     private synchronized @Nullable NameTaken decide(GreetingMessage claimant, @Nullable GreetingMessage rival) {
         // An overlapping probe may have passed the name to the claimant, so a rejection could stop both processes.
-        var holder = holders.get(claimant.node());
-        boolean isHolder = holder != null && isSameProcess(holder, claimant);
-        if (rival != null && !isHolder && prevails(rival, claimant)) {
+        if (rival != null && !isHolder(claimant) && prevails(rival, claimant)) {
             return reject(claimant, rival);
         }
         holders.keySet().removeIf(node -> peerDirectory.node(node) == null);
@@ -99,10 +97,13 @@ final class NameClaims {
         return listed != null && listed.peer().equals(process.peer());
     }
 
-    /** A node of release 0.1.0-M5 has no process id, and is identified by its address. */
+    /** Whether the process already has the name that it claims. */
+    boolean isHolder(GreetingMessage claimant) {
+        var holder = holders.get(claimant.node());
+        return holder != null && isSameProcess(holder, claimant);
+    }
+
     private static boolean isSameProcess(GreetingMessage one, GreetingMessage other) {
-        return (one.process() == null || other.process() == null)
-                ? one.address().equals(other.address())
-                : Objects.equals(one.process(), other.process());
+        return Objects.equals(one.process(), other.process());
     }
 }

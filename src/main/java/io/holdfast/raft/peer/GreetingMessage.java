@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param address its configured peer address
  * @param leaderless the groups in which no leader has reached it for several seconds, whether it is a member or not
  * @param knownAddresses the addresses that other nodes have announced to it; empty while all of them have leaders
- * @param process a random id of its process; null in the form that release 0.1.0-M5 reads, which ends before it
+ * @param process a random id of its process; null from release 0.1.0-M5, which is refused
  * @param isProbe whether it only asks which process answers, and claims nothing
  * @param links its own report, and those that it relays
  * @param predecessor the active peer of its name when this process began to join with an empty disk; null if none
@@ -30,22 +30,6 @@ public record GreetingMessage(
         @Since(FeatureBound.LINK_REPORTS) boolean isProbe,
         @Since(FeatureBound.LINK_REPORTS) List<LinkReport> links,
         @Since(FeatureBound.LINK_REPORTS) @Nullable String predecessor) {
-
-    /** This greeting in the form that release 0.1.0-M5 reads. */
-    public GreetingMessage inEarlierForm() {
-        return new GreetingMessage(
-                cluster,
-                clusterId,
-                restoredFrom,
-                peer,
-                address,
-                leaderless,
-                knownAddresses,
-                null,
-                false,
-                List.of(),
-                null);
-    }
 
     /** Whether the sender reports that it leads the group. */
     public boolean leads(String group) {

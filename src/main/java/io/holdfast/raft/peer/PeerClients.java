@@ -4,12 +4,14 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.ratis.protocol.RaftPeer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +56,7 @@ public final class PeerClients implements AutoCloseable {
     /** Whether a request was made since the last timeout check. */
     private volatile boolean busy;
 
-    /** Whether the timeout thread may be parked, because no request is in flight. */
+    /** Whether the timeout thread may be parked until the next deadline. */
     private volatile boolean resting;
 
     public PeerClients(PeerMessages messages) {
@@ -81,8 +83,12 @@ public final class PeerClients implements AutoCloseable {
                 Thread.sleep(TICK_MILLIS);
                 streams.values().forEach(PeerStream::tick);
                 resting = true;
-                if (!busy && streams.values().stream().allMatch(PeerStream::isIdle)) {
-                    LockSupport.park();
+                if (!busy) {
+                    long nanos = streams.values().stream()
+                            .mapToLong(PeerStream::nanosUntilDeadline)
+                            .min()
+                            .orElse(Long.MAX_VALUE);
+                    LockSupport.parkNanos(nanos - TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS));
                 }
                 resting = false;
             }
@@ -100,12 +106,12 @@ public final class PeerClients implements AutoCloseable {
      * @param timeoutMillis for a local network; it is {@linkplain RoundTrips#timeoutMillis extended} on a long link
      */
     public CompletableFuture<PeerResponse> ask(String address, PeerRequest request, long timeoutMillis) {
-        return ask(address, request, timeoutMillis, () -> false);
+        return ask(address, request, timeoutMillis, null);
     }
 
     /** @param abandoned whether the request is to time out early; polled periodically, and must not block */
     public CompletableFuture<PeerResponse> ask(
-            String address, PeerRequest request, long timeoutMillis, BooleanSupplier abandoned) {
+            String address, PeerRequest request, long timeoutMillis, @Nullable BooleanSupplier abandoned) {
         var bytes = messages.encode((Record) request);
         if (!PeerFrame.fits(bytes)) {
             var why = new IllegalArgumentException("a peer request of " + bytes.length + " bytes is too large");
@@ -123,10 +129,10 @@ public final class PeerClients implements AutoCloseable {
         return answer;
     }
 
-    /** Sends a ping, and records its round trip if the node responds. */
-    public CompletableFuture<PeerResponse> ping(String address, long timeoutMillis) {
+    /** Sends a request that the node answers without waiting, and records its round trip. */
+    public CompletableFuture<PeerResponse> ping(String address, PeerRequest request, long timeoutMillis) {
         long sentNanos = System.nanoTime();
-        return ask(address, new PeerRequest.Ping(), timeoutMillis).thenApply(response -> {
+        return ask(address, request, timeoutMillis).thenApply(response -> {
             roundTrips.record(address, Duration.ofNanos(System.nanoTime() - sentNanos));
             return response;
         });

@@ -76,7 +76,9 @@ public final class PeerMessages {
             PeerResponse.LogEnd.class,
             PeerRequest.Greet.class,
             PeerResponse.Greeted.class,
-            PeerResponse.NameTaken.class);
+            PeerResponse.NameTaken.class,
+            PeerRequest.Heartbeat.class,
+            PeerResponse.Status.class);
 
     private final Codec codec;
 

@@ -8,6 +8,7 @@ import io.holdfast.core.RemoteQuery;
 import io.holdfast.nodes.NodeCommand.Enlist;
 import io.holdfast.nodes.NodeCommand.Locate;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A request between nodes, sent beside Ratis' own traffic over the same port. */
 public sealed interface PeerRequest {
@@ -61,7 +62,7 @@ public sealed interface PeerRequest {
         OPEN,
         /** The group has closed on the peer, and the peer only asks whether it is a member. */
         CLOSED,
-        /** The peer is discarding its replica of a data group, and asks to be removed. Releases up to 0.1.0-M3 do not support this. */
+        /** The peer is discarding its replica of a data group, and asks to be removed. */
         DISCARDED
     }
 
@@ -84,33 +85,30 @@ public sealed interface PeerRequest {
      */
     record ComponentMessage(String node, Payload payload) implements PeerRequest {}
 
-    /** A ping, sent to every node about once a second. */
+    /** Asks whether the node is running, and which leaders it knows. */
     record Ping() implements PeerRequest {}
 
-    /**
-     * Asks how much more data the node can hold; sent to every node about once a second. Nodes of older versions do not
-     * answer.
-     */
+    /** Asks how much more data the node can hold; exchanged only with release 0.1.0-M6. */
     record AskCapacity() implements PeerRequest {}
 
     /** Asks the leader of the coordination group to register this member in the node registry. */
     record Announce(Enlist member) implements PeerRequest {}
 
-    /** Asks which feature level the node supports. Nodes of release 0.1.0-M1 do not support this request. */
+    /** Asks which feature level the node supports. */
     record Features() implements PeerRequest {}
 
-    /** Asks for the statistics of the node's process. Nodes of earlier versions do not support this request. */
+    /** Asks for the statistics of the node's process. */
     record AskFigures() implements PeerRequest {}
 
-    /** Asks which commit the node was built from. Releases up to 0.1.0-M3 do not support this request. */
+    /** Asks which commit the node was built from. */
     record AskCommit() implements PeerRequest {}
 
-    /** Asks for the node's request counts. Nodes of earlier versions do not support this request. */
+    /** Asks for the node's request counts. */
     record AskLoad() implements PeerRequest {}
 
     /**
      * Asks the node to copy a snapshot of its replica of the group, for a backup. Everything that was acknowledged
-     * before this request is in it. Nodes of earlier versions do not support this request, nor the next two.
+     * before this request is in it.
      */
     record CopySnapshot(String group) implements PeerRequest {}
 
@@ -126,8 +124,7 @@ public sealed interface PeerRequest {
     record DropSnapshot(String copy) implements PeerRequest {}
 
     /**
-     * Tells the node how much of each group's log this peer has acknowledged. Nodes of earlier versions do not support
-     * this request.
+     * Tells the node how much of each group's log this peer has acknowledged.
      */
     record ReportPositions(String peer, List<PeerResponse.Position> positions) implements PeerRequest {}
 
@@ -144,8 +141,7 @@ public sealed interface PeerRequest {
     record ExchangeVerdicts(ReplicaVerification.NodeReport own) implements PeerRequest {}
 
     /**
-     * Asks whether the process of this peer, the leader of the group, has ended. Nodes of earlier versions do not
-     * support this request.
+     * Asks whether the process of this peer, the leader of the group, has ended.
      */
     record AskLeaderLoss(String group, String leader) implements PeerRequest {}
 
@@ -171,8 +167,7 @@ public sealed interface PeerRequest {
     record CheckGuard(int primitive, Guard guard) implements PeerRequest {}
 
     /**
-     * Notifies a sole founder that its cluster exists. Releases up to 0.1.0-M3 do not support this request, nor those
-     * that follow.
+     * Notifies a sole founder that its cluster exists.
      *
      * @param node the recipient
      * @param address the recipient's registered address
@@ -188,6 +183,18 @@ public sealed interface PeerRequest {
     /** Asks where the node's log of a group ends. */
     record AskLogEnd(String group) implements PeerRequest {}
 
-    /** Exchanges greetings, also with other clusters. Releases up to 0.1.0-M4 do not support this request. */
+    /** Exchanges greetings, also with other clusters. */
     record Greet(GreetingMessage own) implements PeerRequest {}
+
+    /**
+     * The periodic message, which every node sends to every other once a second. Release 0.1.0-M6 does not support it.
+     *
+     * @param greeting null if the sender belongs to no cluster
+     * @param positions null in most rounds
+     */
+    record Heartbeat(
+            @Nullable GreetingMessage greeting,
+            ReplicaVerification.NodeReport verdicts,
+            @Nullable ReportPositions positions)
+            implements PeerRequest {}
 }

@@ -243,4 +243,13 @@ public sealed interface PeerResponse {
      * @param isFromLeader whether the responding node leads the coordination group
      */
     record NameTaken(String address, boolean isFromLeader) implements PeerResponse {}
+
+    /**
+     * The response to a heartbeat.
+     *
+     * @param greeting null if the heartbeat's greeting was not accepted, and must be sent on its own
+     */
+    record Status(
+            Pong pong, @Nullable GreetingMessage greeting, Capacity capacity, ReplicaVerification.NodeReport verdicts)
+            implements PeerResponse {}
 }

@@ -101,6 +101,7 @@ public final class PeerService {
      */
     private static boolean isAnsweredAtOnce(@Nullable PeerRequest request) {
         return request instanceof PeerRequest.TermOf
+                || request instanceof PeerRequest.Heartbeat
                 || request instanceof PeerRequest.Ping
                 || request instanceof PeerRequest.AskCapacity;
     }

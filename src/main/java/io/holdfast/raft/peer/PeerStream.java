@@ -45,12 +45,12 @@ final class PeerStream implements ClientResponseObserver<List<PeerFrame>, List<P
         private final PeerFrame frame;
         private final long askedNanos = System.nanoTime();
         private final long timeoutNanos;
-        private final BooleanSupplier abandoned;
+        private final @Nullable BooleanSupplier abandoned;
         private final CompletableFuture<PeerResponse> answer = new CompletableFuture<>();
         /** Whether the request has been either sent or definitely withdrawn. */
         private final AtomicBoolean decided = new AtomicBoolean();
 
-        private PendingRequest(PeerFrame frame, long timeoutMillis, BooleanSupplier abandoned) {
+        private PendingRequest(PeerFrame frame, long timeoutMillis, @Nullable BooleanSupplier abandoned) {
             this.frame = frame;
             this.timeoutNanos = timeoutMillis * 1_000_000;
             this.abandoned = abandoned;
@@ -58,7 +58,7 @@ final class PeerStream implements ClientResponseObserver<List<PeerFrame>, List<P
 
         private boolean isLate(long nowNanos) {
             long waited = nowNanos - askedNanos;
-            return waited >= timeoutNanos || (waited >= GRACE_NANOS && abandoned.getAsBoolean());
+            return waited >= timeoutNanos || (abandoned != null && waited >= GRACE_NANOS && abandoned.getAsBoolean());
         }
 
         @Override
@@ -109,9 +109,13 @@ final class PeerStream implements ClientResponseObserver<List<PeerFrame>, List<P
         return end != null && (hasAnswered || System.nanoTime() - endNanos >= RECONNECT_MILLIS * 1_000_000);
     }
 
-    /** Whether no request waits for its response. */
-    boolean isIdle() {
-        return asked.isEmpty();
+    /** The time until a request can be late; {@link Long#MAX_VALUE} if none waits for its response. */
+    long nanosUntilDeadline() {
+        long now = System.nanoTime();
+        return asked.values().stream()
+                .mapToLong(request -> request.abandoned == null ? request.askedNanos + request.timeoutNanos - now : 0)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     /** Ends the stream; its requests fail soon after. */
@@ -122,7 +126,7 @@ final class PeerStream implements ClientResponseObserver<List<PeerFrame>, List<P
     }
 
     /** See {@link PeerClients#ask}. */
-    CompletableFuture<PeerResponse> ask(byte[] bytes, long timeoutMillis, BooleanSupplier abandoned) {
+    CompletableFuture<PeerResponse> ask(byte[] bytes, long timeoutMillis, @Nullable BooleanSupplier abandoned) {
         var frame = new PeerFrame(calls.incrementAndGet(), cluster.getAsLong(), bytes);
         var request = new PendingRequest(frame, timeoutMillis, abandoned);
         asked.put(request.frame.call(), request);

@@ -18,6 +18,9 @@ public final class PeerVerdicts {
     /** A report that has not been renewed for this long is dropped. */
     private static final long VALID_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** An older report has missed a heartbeat. */
+    private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
+
     private record ReceivedReport(NodeReport report, long nanos) {}
 
     private record ReplicaId(String node, String group) {}
@@ -55,6 +58,14 @@ public final class PeerVerdicts {
         return heard == null || System.nanoTime() - heard.nanos() > VALID_NANOS
                 ? TrustLevel.of(ReplicaVerdict.UNVERIFIED)
                 : heard.report().trustIn(group);
+    }
+
+    /** Whether the node's last heartbeat is fresh, and says that its replica matches the majority. */
+    public synchronized boolean isMatching(String node, String group) {
+        var heard = reports.get(node);
+        return heard != null
+                && System.nanoTime() - heard.nanos() <= FRESH_NANOS
+                && heard.report().verdictIn(group) == ReplicaVerdict.MATCHING;
     }
 
     public long divergences(String group) {

@@ -1,5 +1,6 @@
 package io.holdfast.raft.ratis;
 
+import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.raft.peer.PeerTls;
 import io.holdfast.raft.peer.RoundTrips;
@@ -34,6 +35,7 @@ public final class SocketTransport implements RpcType {
             PeerTls tls,
             Function<RaftPeer, String> addresses,
             RoundTrips roundTrips,
+            PeriodicScheduler scheduler,
             PeerService service,
             List<ServerInterceptor> interceptors) {
 

@@ -1,10 +1,10 @@
 package io.holdfast.raft.ratis;
 
 import io.holdfast.concurrent.PeriodicTask;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.raft.peer.PeerTls;
 import io.holdfast.raft.peer.RoundTrips;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** Keeps a {@link VoteStream} open on each long link of each group, so that an election need not connect first. */
 final class VoteStreams implements AutoCloseable {
 
-    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
-
     /** A voter syncs its vote to disk before it replies. */
     private static final long REPLY_MILLIS = 250;
 
@@ -32,17 +30,18 @@ final class VoteStreams implements AutoCloseable {
     private final Function<RaftPeer, String> addresses;
     private final RoundTrips roundTrips;
     private final Map<Target, VoteStream> streams = new ConcurrentHashMap<>();
-    private final PeriodicTask maintenance = new PeriodicTask("vote-streams", CHECK_INTERVAL, this::maintain);
+    private final PeriodicTask maintenance;
 
     VoteStreams(RaftServer server, SocketTransport.Endpoint endpoint) {
         this.server = server;
         this.tls = endpoint.tls();
         this.addresses = endpoint.addresses();
         this.roundTrips = endpoint.roundTrips();
+        this.maintenance = endpoint.scheduler().task(PeriodicWork.VOTE_STREAMS, this::maintain);
     }
 
     void start() {
-        maintenance.startAfter(CHECK_INTERVAL);
+        maintenance.startAfter(PeriodicWork.VOTE_STREAMS.period());
     }
 
     /** Returns null if the request has to be sent on a new connection. Repeating a vote request is harmless. */

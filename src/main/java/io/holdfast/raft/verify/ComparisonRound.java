@@ -1,10 +1,10 @@
 package io.holdfast.raft.verify;
 
 import io.holdfast.cluster.ReplicaVerdict;
-import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerResponse.Hash;
 import io.holdfast.raft.storage.RunningHash;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -20,7 +20,6 @@ final class ComparisonRound {
     private final String check;
     private final Set<String> others;
     private final Map<String, Hash> answers = new TreeMap<>();
-    private int earlierVersions;
     private int outstanding;
 
     /**
@@ -45,12 +44,10 @@ final class ComparisonRound {
     }
 
     /** Counts the response of one voter. An answer of any other peer does not count: addresses are reused. */
-    void add(@Nullable PeerResponse answer, @Nullable Throwable failure) {
+    void add(@Nullable PeerResponse answer) {
         outstanding--;
         if (answer instanceof Hash hash && others.contains(hash.peer())) {
             answers.put(hash.peer(), hash);
-        } else if (failure instanceof PeerClients.NoAnswerException) {
-            earlierVersions++;
         }
     }
 
@@ -61,10 +58,9 @@ final class ComparisonRound {
 
     /** Whether asking again could not change the verdict on the running hash. */
     boolean isConclusive() {
-        return earlierVersions
-                        + answers.values().stream()
-                                .filter(answer -> !answer.running().isEmpty())
-                                .count()
+        return answers.values().stream()
+                        .filter(answer -> !answer.running().isEmpty())
+                        .count()
                 == others.size();
     }
 
@@ -74,6 +70,16 @@ final class ComparisonRound {
      */
     boolean hasOtherOrigin() {
         return sameVersion().anyMatch(answer -> !answer.running().isEmpty() && answer.origin() != running.origin());
+    }
+
+    /** Whether the next round has the same hashes and voters as this one, in which all voters have agreed. */
+    boolean settles(ComparisonRound next) {
+        return running.equals(next.running)
+                && checkIndex == next.checkIndex
+                && check.equals(next.check)
+                && others.equals(next.others)
+                && Collections.frequency(runningHashes().values(), running.hex()) == others.size()
+                && (checkIndex < 0 || checkVerdict() != ReplicaVerdict.PENDING);
     }
 
     ReplicaVerdict runningVerdict() {

@@ -8,25 +8,31 @@ import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.log.ReplicaHashes;
 import io.holdfast.raft.log.ReplicaTrust;
 import io.holdfast.raft.peer.PeerClients;
+import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.peer.PeerVerdicts;
 import io.holdfast.raft.storage.Divergence;
 import io.holdfast.raft.storage.RunningHash;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares one replica with the other voters of its group, about once a second, and keeps the verdict. Each node judges
- * only its own replicas.
+ * Compares one replica with the other voters of its group, about once a second while it changes, and keeps the
+ * verdict. Each node judges only its own replicas.
  */
 final class ReplicaComparison {
 
-    private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** Slightly less than four ticks, so that jitter does not postpone a round. */
+    private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
+
     private static final long RPC_TIMEOUT_MILLIS = 1_000;
 
     /** A restarted replica that has a leader and still cannot be compared begins to answer after this long. */
@@ -41,9 +47,13 @@ final class ReplicaComparison {
     private final ReplicaHashes hashes;
     private final ReplicaTrust trust;
     private final PeerClients peerClients;
+    private final PeerVerdicts verdicts;
 
     /** The round in progress; null between rounds. */
     private @Nullable ComparisonRound round;
+
+    /** The last round that has ended; null if there is none. */
+    private @Nullable ComparisonRound completed;
 
     private long roundNanos = System.nanoTime() - INTERVAL_NANOS;
     private long caughtUpNanos = System.nanoTime();
@@ -52,9 +62,9 @@ final class ReplicaComparison {
     private ReplicaVerdict check = ReplicaVerdict.PENDING;
     private long checkIndex = -1;
     private boolean isCheckDisputed;
-    private boolean hasOtherOrigin;
 
-    ReplicaComparison(LocalGroup group, ReplicaHashes hashes, PeerClients peerClients) {
+    ReplicaComparison(LocalGroup group, ReplicaHashes hashes, PeerClients peerClients, PeerVerdicts verdicts) {
+        this.verdicts = verdicts;
         this.group = group;
         this.hashes = hashes;
         this.trust = group.state().trust();
@@ -110,6 +120,10 @@ final class ReplicaComparison {
                 last == null ? -1 : last.index(),
                 last == null ? "" : last.hex(),
                 others.stream().map(peer -> peer.getId().toString()).collect(Collectors.toSet()));
+        if (isRedundant(begun, others)) {
+            comparedNanos = System.nanoTime();
+            return;
+        }
         round = begun;
         if (others.isEmpty()) {
             evaluate(begun);
@@ -118,13 +132,23 @@ final class ReplicaComparison {
         for (var peer : others) {
             var unused = peerClients
                     .ask(peerClients.addressOf(peer), request, RPC_TIMEOUT_MILLIS)
-                    .whenComplete((answer, failure) -> answered(begun, answer, failure));
+                    .whenComplete((answer, _) -> answered(begun, answer));
         }
     }
 
-    private synchronized void answered(
-            ComparisonRound begun, @Nullable PeerResponse answer, @Nullable Throwable failure) {
-        begun.add(answer, failure);
+    /** A peer that restarts compares its replica anew, and does not report a match until it has found one. */
+    private boolean isRedundant(ComparisonRound next, List<RaftPeer> others) {
+        return completed != null
+                && completed.settles(next)
+                && !isUncompared()
+                && !isDisputed()
+                && others.stream()
+                        .allMatch(peer -> verdicts.isMatching(
+                                PeerDirectory.nodeOf(peer.getId().toString()), group.name()));
+    }
+
+    private synchronized void answered(ComparisonRound begun, @Nullable PeerResponse answer) {
+        begun.add(answer);
         evaluate(begun);
     }
 
@@ -147,7 +171,7 @@ final class ReplicaComparison {
             admitUndecided();
         }
         if (begun.isComplete()) {
-            hasOtherOrigin = begun.hasOtherOrigin();
+            completed = begun;
             round = null;
         }
     }
@@ -188,7 +212,7 @@ final class ReplicaComparison {
 
     /** Whether the last round has found a voter whose running hash began at another index. */
     synchronized boolean hasOtherOrigin() {
-        return hasOtherOrigin;
+        return completed != null && completed.hasOtherOrigin();
     }
 
     synchronized ReplicaReport report() {

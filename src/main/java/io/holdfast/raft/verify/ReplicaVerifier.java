@@ -1,6 +1,5 @@
 package io.holdfast.raft.verify;
 
-import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.ReplicaVerdict;
 import io.holdfast.cluster.ReplicaVerification.NodeReport;
 import io.holdfast.cluster.ReplicaVerification.QuarantineReport;
@@ -24,9 +23,6 @@ import java.util.concurrent.locks.LockSupport;
 /** Runs the comparisons of this node's replicas, acts on their verdicts, and answers the other nodes' requests. */
 public final class ReplicaVerifier {
 
-    private static final long EXCHANGE_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long EXCHANGE_MILLIS = 2_000;
-
     /** How long a replica that is behind the requesting one waits for the index. */
     private static final long CATCH_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
@@ -43,7 +39,7 @@ public final class ReplicaVerifier {
     private final PeerVerdicts verdicts;
     private volatile List<ReplicaComparison> comparisons = List.of();
     private volatile List<QuarantineReport> quarantined = List.of();
-    private long exchangedNanos = System.nanoTime() - EXCHANGE_NANOS;
+    private volatile NodeReport latest;
 
     public ReplicaVerifier(
             NodeSetup setup,
@@ -57,6 +53,7 @@ public final class ReplicaVerifier {
         this.peerClients = peerClients;
         this.quarantine = data.quarantine();
         this.verdicts = verdicts;
+        this.latest = new NodeReport(peerDirectory.self().node(), List.of(), List.of());
         boolean rebuilds = setup.verify().onDivergence() == VerifyProperties.DivergenceAction.REBUILD;
         this.fullChecks = new FullCheckRunner(setup.verify().interval(), membership.features());
         this.containment = new Containment(data, membership.leadershipTransfer());
@@ -68,21 +65,21 @@ public final class ReplicaVerifier {
     public void tick() {
         comparisons = groups.all().stream().map(this::comparisonOf).toList();
         comparisons.forEach(ReplicaComparison::tick);
-        var own = own();
+        latest = own();
         for (var comparison : comparisons) {
             containment.tick(comparison.group());
             fullChecks.tick(comparison);
         }
-        verdicts.heard(own);
-        if (System.nanoTime() - exchangedNanos >= EXCHANGE_NANOS) {
-            exchangedNanos = System.nanoTime();
-            peerDirectory.others().forEach(other -> exchangeWith(other, own));
-            rebuild.tick(groups.all());
-            quarantined = quarantine.entries().stream()
-                    .filter(entry -> !entry.isOutdated())
-                    .map(ReplicaVerifier::describe)
-                    .toList();
-        }
+        verdicts.heard(latest);
+    }
+
+    /** Decides whether the node must restart, and lists the quarantine; called every second. */
+    public void checkRebuild() {
+        rebuild.tick(groups.all());
+        quarantined = quarantine.entries().stream()
+                .filter(entry -> !entry.isOutdated())
+                .map(ReplicaVerifier::describe)
+                .toList();
     }
 
     /** A replica that is deleted and created again is another object, and starts without a verdict. */
@@ -91,7 +88,7 @@ public final class ReplicaVerifier {
                 .filter(comparison -> comparison.group().equals(group))
                 .findFirst()
                 .orElseGet(
-                        () -> new ReplicaComparison(group, groups.machine(group).hashes(), peerClients));
+                        () -> new ReplicaComparison(group, groups.machine(group).hashes(), peerClients, verdicts));
     }
 
     private static QuarantineReport describe(Quarantine.Entry entry) {
@@ -99,14 +96,13 @@ public final class ReplicaVerifier {
         return new QuarantineReport(entry.name(), isConflict ? ReplicaVerdict.CONFLICTING : ReplicaVerdict.DIVERGED);
     }
 
-    private void exchangeWith(ClusterNode other, NodeReport own) {
-        var unused = peerClients
-                .ask(other.address(), new PeerRequest.ExchangeVerdicts(own), EXCHANGE_MILLIS)
-                .thenAccept(answer -> {
-                    if (answer instanceof PeerResponse.Verdicts theirs) {
-                        verdicts.heard(theirs.own());
-                    }
-                });
+    /** The result of {@link #own} at the last tick; never blocks. */
+    public NodeReport latest() {
+        return latest;
+    }
+
+    public void heard(NodeReport theirs) {
+        verdicts.heard(theirs);
     }
 
     /** The verdicts on the replicas of the groups that this node is a member of. */

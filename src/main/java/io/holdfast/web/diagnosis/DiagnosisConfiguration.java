@@ -1,6 +1,8 @@
 package io.holdfast.web.diagnosis;
 
+import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.concurrent.PeriodicTask;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.diagnosis.DiagnosisProperties;
 import io.holdfast.diagnosis.FindingSource;
 import io.holdfast.web.openapi.ApiDocs;
@@ -21,8 +23,8 @@ class DiagnosisConfiguration {
     }
 
     @Bean
-    PeriodicTask findingObservation(ClusterDiagnosis diagnosis) {
-        return new PeriodicTask("findings", NodeExaminer.INTERVAL, diagnosis::observe);
+    PeriodicTask findingObservation(PeriodicScheduler scheduler, ClusterDiagnosis diagnosis) {
+        return scheduler.task(PeriodicWork.FINDINGS, diagnosis::observe);
     }
 
     @Bean

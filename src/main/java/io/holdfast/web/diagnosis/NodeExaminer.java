@@ -1,6 +1,7 @@
 package io.holdfast.web.diagnosis;
 
 import io.holdfast.cluster.ClusterException;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.diagnosis.DiagnosisProperties;
 import io.holdfast.diagnosis.Finding;
 import io.holdfast.diagnosis.FindingSource;
@@ -13,12 +14,9 @@ import org.slf4j.LoggerFactory;
 /** Collects the findings of this node's sources. A source that hangs or fails makes the result incomplete. */
 final class NodeExaminer {
 
-    /** How often the node is examined without a request, so that it knows how long a finding has lasted. */
-    static final Duration INTERVAL = Duration.ofSeconds(5);
-
     private static final Duration REUSE = Duration.ofMillis(200);
     private static final Duration TIMEOUT = Duration.ofMillis(300);
-    private static final Duration AGE_MAX = INTERVAL.multipliedBy(3);
+    private static final Duration AGE_MAX = PeriodicWork.FINDINGS.period().multipliedBy(3);
     private static final Logger LOG = LoggerFactory.getLogger(NodeExaminer.class);
 
     record Examination(List<ObservedFinding> findings, boolean isComplete) {}

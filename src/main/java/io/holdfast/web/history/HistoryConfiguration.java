@@ -6,7 +6,9 @@ import io.holdfast.cluster.MembershipState;
 import io.holdfast.cluster.NodeChannels;
 import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.PeerState;
+import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.concurrent.PeriodicTask;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.web.openapi.ApiDocs;
 import io.holdfast.web.openapi.OperationDocs;
@@ -27,6 +29,7 @@ class HistoryConfiguration {
 
     @Bean
     PeriodicTask historyCollection(
+            PeriodicScheduler scheduler,
             NodeChannels channels,
             CoordinationGroup coordinationGroup,
             FeatureLevel featureLevel,
@@ -36,7 +39,7 @@ class HistoryConfiguration {
         var messenger = channels.channel(NodeChannels.Channel.HISTORY);
         var collector = new SampleCollector(messenger, sources, history, System::nanoTime);
         messenger.receive(collector::respond);
-        return PeriodicTask.selfPaced("history", properties.interval(), () -> {
+        return scheduler.selfPaced(PeriodicWork.HISTORY, () -> {
             if (coordinationGroup.leads() && featureLevel.agreed() >= FeatureBound.TOPOLOGY) {
                 collector.collect(reachableNodes(coordinationGroup));
             }

@@ -7,6 +7,7 @@ import io.holdfast.apikey.ApiKeyCommand;
 import io.holdfast.apikey.ApiKeyId;
 import io.holdfast.apikey.ApiKeyPrimitive;
 import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.core.Request;
 import io.holdfast.web.AccessProperties;
 import io.holdfast.web.InMemoryCoordinationGroup;
@@ -33,7 +34,8 @@ class ApiKeyAuthenticatorTest {
                     new ApiKeyGenerator(new RandomIds()),
                     new AccessProperties(AccessProperties.Authentication.REQUIRED, null, null, false, null, null, 10),
                     new KeyRecoveryProperties(""),
-                    new MockEnvironment()));
+                    new MockEnvironment(),
+                    new PeriodicScheduler()));
 
     @Test
     void anUnknownKeyIsRejectedOnlyAfterALinearizableRead() {

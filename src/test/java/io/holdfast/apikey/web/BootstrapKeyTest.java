@@ -7,6 +7,7 @@ import io.holdfast.apikey.ApiKeyCommand;
 import io.holdfast.apikey.ApiKeyHash;
 import io.holdfast.apikey.ApiKeyId;
 import io.holdfast.apikey.ApiKeyPrimitive;
+import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.core.Access;
 import io.holdfast.core.AccessRole;
 import io.holdfast.core.NodeFiles;
@@ -231,6 +232,7 @@ class BootstrapKeyTest {
                 new ApiKeyGenerator(new RandomIds()),
                 access,
                 new KeyRecoveryProperties(replaced),
-                environment);
+                environment,
+                new PeriodicScheduler());
     }
 }

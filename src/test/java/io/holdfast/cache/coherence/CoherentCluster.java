@@ -19,6 +19,7 @@ import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.NodeMessenger;
 import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.cluster.ProposalGates;
+import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.FeatureMissingException;
 import io.holdfast.core.IdempotencyKey;
@@ -146,7 +147,8 @@ final class CoherentCluster implements AutoCloseable {
                 1L << 30,
                 new HomeMeters(registry),
                 new RefreshMeters(registry),
-                () -> false));
+                () -> false,
+                new PeriodicScheduler()));
         groups.put(node, part);
         lines.put(node, new CoherentEntryAccess(part, clock));
         part.start();

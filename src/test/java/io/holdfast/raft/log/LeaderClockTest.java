@@ -2,6 +2,7 @@ package io.holdfast.raft.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.concurrent.PeriodicWork;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -49,7 +50,7 @@ class LeaderClockTest {
     @Test
     void timeCountedBeforeBecomingLeaderIsDiscarded() {
         for (int look = 0; look < 100; look++) {
-            pass(LeaderClock.TICK_MILLIS);
+            pass(PeriodicWork.GROUP_TIMERS.period().toMillis());
             clock.tick();
         }
 

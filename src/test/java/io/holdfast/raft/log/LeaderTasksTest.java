@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.core.Command;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Owner;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,6 +65,18 @@ class LeaderTasksTest {
     @AfterEach
     void close() {
         leaderTasks.close();
+    }
+
+    @Test
+    void sleepingLeaderKnowsTheNextExpiryAndIsWokenOnceByNewEntries() {
+        var wakeUps = new AtomicInteger();
+        assertThat(leaderTasks.millisUntilDeadline(wakeUps::incrementAndGet)).isEqualTo(TTL);
+
+        apply(keyed("other", new OpenSession(new SessionId(2, 2), "bob", 2 * TTL, Map.of())));
+        apply(keyed("take", acquire()));
+
+        assertThat(wakeUps).hasValue(1);
+        assertThat(leaderTasks.millisUntilDeadline(() -> {})).isEqualTo(TTL);
     }
 
     @Test
@@ -183,8 +197,10 @@ class LeaderTasksTest {
     }
 
     private void pass(long millis) {
-        for (long passed = 0; passed < millis; passed += LeaderClock.TICK_MILLIS) {
-            nanos += LeaderClock.TICK_MILLIS * 1_000_000;
+        for (long passed = 0;
+                passed < millis;
+                passed += PeriodicWork.GROUP_TIMERS.period().toMillis()) {
+            nanos += PeriodicWork.GROUP_TIMERS.period().toMillis() * 1_000_000;
             var unused = leaderTasks.clockMillis();
         }
     }

@@ -3,6 +3,7 @@ package io.holdfast.raft.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.raft.peer.PeerMessages;
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.raft.peer.PeerTls;
@@ -141,6 +142,7 @@ final class BareGroup implements AutoCloseable {
                         tls,
                         RaftPeer::getAddress,
                         new RoundTrips(),
+                        new PeriodicScheduler(),
                         service,
                         List.of())
                 .parameters();

@@ -7,7 +7,6 @@ import io.holdfast.raft.peer.PeerResponse.Hash;
 import io.holdfast.raft.storage.RunningHash;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,7 +21,7 @@ class ComparisonRoundTest {
             new ComparisonRound(new RunningHash.Value(ORIGIN, 50, "own"), CHECK, "own", Set.of("n2", "n3"));
 
     private void answer(String peer, int version, long origin, long checkIndex, String hash) {
-        round.add(new Hash(peer, version, origin, hash, checkIndex, hash), null);
+        round.add(new Hash(peer, version, origin, hash, checkIndex, hash));
     }
 
     @Test
@@ -58,10 +57,25 @@ class ComparisonRoundTest {
     @Test
     void aLaggingOrSilentVoterDoesNotDecideTheVerdict() {
         answer("n2", RunningHash.VERSION, -1, -1, "");
-        round.add(null, new TimeoutException());
+        round.add(null);
 
         assertThat(round.runningVerdict()).isEqualTo(ReplicaVerdict.UNVERIFIED);
         assertThat(round.checkVerdict()).isEqualTo(ReplicaVerdict.PENDING);
         assertThat(round.isConclusive()).isFalse();
+    }
+
+    @Test
+    void unanimousRoundSettlesOnlyAnIdenticalOne() {
+        answer("n2", RunningHash.VERSION, ORIGIN, CHECK, "own");
+        assertThat(round.settles(next(50, CHECK, "n3"))).isFalse();
+        answer("n3", RunningHash.VERSION, ORIGIN, CHECK, "own");
+
+        assertThat(round.settles(next(50, CHECK, "n3"))).isTrue();
+        assertThat(List.of(next(51, CHECK, "n3"), next(50, CHECK + 1, "n3"), next(50, CHECK, "n4")))
+                .noneMatch(round::settles);
+    }
+
+    private static ComparisonRound next(long index, long checkIndex, String voter) {
+        return new ComparisonRound(new RunningHash.Value(ORIGIN, index, "own"), checkIndex, "own", Set.of("n2", voter));
     }
 }

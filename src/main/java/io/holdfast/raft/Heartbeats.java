@@ -1,0 +1,91 @@
+package io.holdfast.raft;
+
+import io.holdfast.cluster.ClusterNode;
+import io.holdfast.raft.group.MemoryLimit;
+import io.holdfast.raft.membership.ClusterMembership;
+import io.holdfast.raft.peer.PeerClients;
+import io.holdfast.raft.peer.PeerRequest;
+import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.verify.ReplicaVerifier;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Sends each other node one message a second, and answers theirs. It carries everything that nodes exchange regularly.
+ * Neither side waits for the disk or the replicated state.
+ */
+final class Heartbeats {
+
+    private static final long TIMEOUT_MILLIS = 2_000;
+    private static final int ROUNDS_PER_POSITION_REPORT = 5;
+
+    private final PeerClients peerClients;
+    private final ClusterMembership membership;
+    private final MemoryLimit memory;
+    private final ReplicaVerifier verifier;
+    private long rounds;
+
+    Heartbeats(PeerClients peerClients, ClusterMembership membership, MemoryLimit memory, ReplicaVerifier verifier) {
+        this.peerClients = peerClients;
+        this.membership = membership;
+        this.memory = memory;
+        this.verifier = verifier;
+    }
+
+    /** Called every second by one thread, with a monotonic time. */
+    void tick(long nowMillis) {
+        var positions = rounds++ % ROUNDS_PER_POSITION_REPORT == 0
+                ? membership.acknowledgedPositions().own()
+                : null;
+        var heartbeat = new PeerRequest.Heartbeat(membership.greetings().forHeartbeat(), verifier.latest(), positions);
+        membership.failureDetector().tick(nowMillis, node -> send(node, heartbeat));
+    }
+
+    /** The result is what the node would respond to a ping. */
+    private CompletableFuture<PeerResponse> send(ClusterNode node, PeerRequest.Heartbeat heartbeat) {
+        long sentNanos = System.nanoTime();
+        return peerClients
+                .ping(node.address(), heartbeat, TIMEOUT_MILLIS)
+                .whenComplete((response, failure) -> {
+                    if (response instanceof PeerResponse.Status status) {
+                        memory.heard(node.node(), status.capacity());
+                        verifier.heard(status.verdicts());
+                        membership.greetings().onHeartbeatResponse(node.address(), status.greeting(), sentNanos);
+                    } else if (failure == null || !PeerClients.isUnknownRequest(failure)) {
+                        memory.heard(node.node(), null);
+                    }
+                })
+                .thenApply(response -> response instanceof PeerResponse.Status status ? status.pong() : response)
+                .exceptionallyCompose(failure -> PeerClients.isUnknownRequest(failure)
+                        ? sendSeparately(node, heartbeat)
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    /** Sends the requests of release 0.1.0-M6, during a rolling upgrade. */
+    private CompletableFuture<PeerResponse> sendSeparately(ClusterNode node, PeerRequest.Heartbeat heartbeat) {
+        var address = node.address();
+        var _ = peerClients
+                .ask(address, new PeerRequest.AskCapacity(), TIMEOUT_MILLIS)
+                .whenComplete((response, _) -> memory.heard(
+                        node.node(), response instanceof PeerResponse.Capacity capacity ? capacity : null));
+        var _ = peerClients
+                .ask(address, new PeerRequest.ExchangeVerdicts(heartbeat.verdicts()), TIMEOUT_MILLIS)
+                .thenAccept(response -> verifier.heard(PeerClients.expect(PeerResponse.Verdicts.class, response)
+                        .own()));
+        if (heartbeat.positions() != null) {
+            var _ = peerClients.ask(address, heartbeat.positions(), TIMEOUT_MILLIS);
+        }
+        return peerClients.ping(address, new PeerRequest.Ping(), TIMEOUT_MILLIS);
+    }
+
+    PeerResponse.Status answer(PeerRequest.Heartbeat heartbeat) {
+        verifier.heard(heartbeat.verdicts());
+        if (heartbeat.positions() != null) {
+            membership.acknowledgedPositions().heard(heartbeat.positions());
+        }
+        return new PeerResponse.Status(
+                membership.pong(),
+                membership.greetings().answerHeartbeat(heartbeat.greeting()),
+                memory.own(),
+                verifier.latest());
+    }
+}
