@@ -49,7 +49,7 @@ final class BenchUsage {
                                       limits (cost of queue limits that are never reached), tenants (receives
                                       among 100,000 tenants), watchers (one change to 1,000 watchers),
                                       regression (a queue and a cache against --baseline)
-              --parts LIST            with --workload client, any of locks, contended, mix, mix-copies,
+              --parts LIST            with --workload client, any of locks, everyday, contended, mix, mix-copies,
                                       read-mostly, read-mostly-copies, reads,
                                       messages, prefetch, delivery, batches, topics; with report, also workers,
                                       failover and idle; default: all

@@ -2,10 +2,12 @@ package io.holdfast.bench;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /** Creates the loads that run through a Java client. They check each result, and a single error fails a run. */
@@ -28,8 +30,17 @@ record ClientLoads(Driver driver, Cluster cluster) {
 
     /** @param contended whether all threads use the same lock, instead of one each */
     Comparison.Load locks(boolean contended) {
+        return loop(lockCycles(contended));
+    }
+
+    /** Lock cycles at 20 a second for all threads together, which leaves the servers nearly idle. */
+    Comparison.Load everydayLocks() {
+        return loop(lockCycles(false), Duration.ofMillis(50));
+    }
+
+    private Operations lockCycles(boolean contended) {
         var sharedToken = new AtomicLong(-1);
-        return loop(thread -> {
+        return thread -> {
             var mutex = driver.mutex(contended ? "bench-contended" : "bench-thread-" + thread, thread);
             var lastToken = contended ? sharedToken : new AtomicLong(-1);
             return () -> {
@@ -41,7 +52,7 @@ record ClientLoads(Driver driver, Cluster cluster) {
                 }
                 return ClosedLoop.OperationKind.WRITE;
             };
-        });
+        };
     }
 
     Comparison.Load mix(boolean copies) throws IOException {
@@ -98,10 +109,15 @@ record ClientLoads(Driver driver, Cluster cluster) {
     }
 
     private Comparison.Load loop(Operations operations) {
+        return loop(operations, Duration.ZERO);
+    }
+
+    /** @param interval the mean time between the starts of operations; zero for no pauses */
+    private Comparison.Load loop(Operations operations, Duration interval) {
         return (threads, warmup, measure) -> {
             var clients = new ArrayList<Caller>();
             for (int thread = 0; thread < threads; thread++) {
-                clients.add(new Caller(operations.of(thread)));
+                clients.add(new Caller(operations.of(thread), interval.toNanos() * threads));
             }
             var outcome = new ClosedLoop(cluster.pids(), warmup, measure).run(clients);
             if (!outcome.trouble().firstError().isEmpty()) {
@@ -112,7 +128,17 @@ record ClientLoads(Driver driver, Cluster cluster) {
     }
 
     /** A thread of the application, which has no connection of its own. */
-    private record Caller(Operation operation) implements ClosedLoop.Client {
+    private record Caller(Operation operation, long periodNanos) implements ClosedLoop.Client {
+
+        @Override
+        public void between() {
+            if (periodNanos > 0) {
+                long due = Math.ceilDiv(System.nanoTime(), periodNanos) * periodNanos;
+                while (due - System.nanoTime() > 0) {
+                    LockSupport.parkNanos(due - System.nanoTime());
+                }
+            }
+        }
 
         @Override
         public ClosedLoop.OperationKind once() throws IOException {

@@ -16,6 +16,14 @@ class ClientLoadsTest {
     private static final int OPERATIONS = 1_000;
 
     @Test
+    void everydayLoadIsPaced() throws Exception {
+        var load = new ClientLoads(new FakeSystem(false), NO_SERVERS).everydayLocks();
+
+        assertThat(load.run(1, Duration.ZERO, Duration.ofMillis(500)).operations())
+                .isLessThanOrEqualTo(11);
+    }
+
+    @Test
     void aCorrectSystemPasses() throws Exception {
         var system = new FakeSystem(false);
 

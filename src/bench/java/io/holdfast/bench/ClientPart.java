@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  */
 enum ClientPart {
     LOCKS("lock cycles", "lock cycles", "cycles", 1, 16, 64, 256),
+    EVERYDAY("20 lock cycles a second", "20 lock cycles a second", "cycles", 1),
     CONTENDED("one contended lock", "one contended lock", "grants", 16),
     MIX("cache with 90 % reads", "cache with 10 % writes", "calls", 64),
     MIX_COPIES("cache with 90 % reads, with client copies", "cache with 10 % writes and client copies", "calls", 64),
@@ -118,14 +119,14 @@ enum ClientPart {
     private Duration firstSlice() {
         return switch (this) {
             case LOCKS, MIX, MESSAGES -> BurnIn.NEW_PRIMITIVE_SLICE;
-            case READ_MOSTLY, DELIVERY -> BurnIn.REPEATED_LOAD_SLICE;
+            case EVERYDAY, READ_MOSTLY, DELIVERY -> BurnIn.REPEATED_LOAD_SLICE;
             default -> BurnIn.SHORT_SLICE;
         };
     }
 
     private Stream<DrivenSystem> peers() {
         return switch (this) {
-            case LOCKS, CONTENDED, MIX, MIX_COPIES -> Stream.of(DrivenSystem.ZOOKEEPER);
+            case LOCKS, EVERYDAY, CONTENDED, MIX, MIX_COPIES -> Stream.of(DrivenSystem.ZOOKEEPER);
             case READ_MOSTLY, READ_MOSTLY_COPIES -> Stream.of(DrivenSystem.ZOOKEEPER, DrivenSystem.REDIS);
             case READS -> Stream.of(DrivenSystem.HAZELCAST);
             case MESSAGES, PREFETCH, DELIVERY, BATCHES, TOPICS -> Stream.of(DrivenSystem.RABBITMQ);
@@ -135,6 +136,7 @@ enum ClientPart {
     private Comparison.Load load(ClientLoads loads, PacedMessages paced) throws IOException, InterruptedException {
         return switch (this) {
             case LOCKS -> loads.locks(false);
+            case EVERYDAY -> loads.everydayLocks();
             case CONTENDED -> loads.locks(true);
             case MIX -> loads.mix(false);
             case MIX_COPIES -> loads.mix(true);

@@ -31,6 +31,7 @@ record Report(BenchOptions options, MachineDescription machine, Results results,
                 + section("## Failover", tables.outages())
                 + section("## Warm-up", tables.coldStarts())
                 + section("## Python and TypeScript workers", tables.workers())
+                + section("## Everyday load", tables.everydayLoad())
                 + section("## An idle node", tables.idleCosts())
                 + section("# README", tables.headlines());
     }

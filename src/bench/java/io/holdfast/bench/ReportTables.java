@@ -46,7 +46,7 @@ record ReportTables(Results results, List<Integer> instances) {
         var rows = new ArrayList<List<String>>();
         for (var part : ClientPart.values()) {
             // the rate of an open loop is given, and not a result
-            var runs = part == ClientPart.DELIVERY ? List.<Run>of() : runsOf(part);
+            var runs = part == ClientPart.DELIVERY || part == ClientPart.EVERYDAY ? List.<Run>of() : runsOf(part);
             for (String peer : ResultTable.peers(runs)) {
                 threadCounts(runs).forEach(threads -> rows.add(rateRow(part, peer, threads)));
             }
@@ -103,6 +103,22 @@ record ReportTables(Results results, List<Integer> instances) {
                 .flatMap(system -> ratios.typical(system, 1).stream())
                 .map(run -> List.of(product(run.contender()), format("%.1f ms", run.cpuSecondsPer1000())));
         return table(List.of("system", "servers' CPU time per lock cycle, one thread"), rows.toList());
+    }
+
+    String everydayLoad() {
+        var runs = results.of(ClientPart.EVERYDAY.comparisonName(1)).stream()
+                .filter(Run::isValid)
+                .toList();
+        var rows = new ArrayList<List<String>>();
+        grouped(runs, Run::contender)
+                .forEach((system, own) -> rows.add(List.of(
+                        product(system),
+                        medianAndRange("%.1f", own.stream().mapToDouble(Run::cpuSecondsPer1000)),
+                        medianAndRange(
+                                "%.1f",
+                                own.stream().mapToDouble(run -> run.latencies().p50())))));
+        return table(
+                List.of(ClientPart.EVERYDAY.label(), "servers' CPU time per cycle, ms", "median latency, ms"), rows);
     }
 
     String outages() {

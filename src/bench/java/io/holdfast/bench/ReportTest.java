@@ -43,6 +43,15 @@ class ReportTest {
     }
 
     @Test
+    void everydayLoadIsReportedByCostAndLatencyInsteadOfItsRate() {
+        add("20 lock cycles a second", 1, 20, "zookeeper", 20);
+
+        assertThat(report())
+                .contains("| Holdfast | 150.0 (150.0–150.0) | 2.0 (2.0–2.0) |")
+                .doesNotContain("a second, ZooKeeper");
+    }
+
+    @Test
     void ratiosOfSeveralClustersAreCombinedWithoutMixingTheirRuns() {
         add("lock cycles", 64, 3_000, "zookeeper", 1_000);
         add("lock cycles", 64, 6_000, "zookeeper", 3_000);
