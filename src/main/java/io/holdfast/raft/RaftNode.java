@@ -182,7 +182,7 @@ final class RaftNode {
         participation.start(prepared);
     }
 
-    private Identity identity() {
+    Identity identity() {
         return participation.identity();
     }
 

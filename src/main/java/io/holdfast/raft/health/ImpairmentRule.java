@@ -52,6 +52,7 @@ final class ImpairmentRule {
         var rule = new ImpairmentRule(reports);
         var verdicts = new TreeMap<String, Impairment>();
         rule.addAll(verdicts, rule::ownFault);
+        rule.addMinority(verdicts, (_, report) -> pauses(report));
         rule.addMinority(verdicts, rule::failedProbes);
         if (leader != null && !verdicts.containsKey(leader)) {
             rule.addMinority(verdicts, (_, report) -> rule.failedForwarding(report, leader));
@@ -94,11 +95,18 @@ final class ImpairmentRule {
         if (report.auditFailure() != null) {
             return impaired(Cause.AUDIT, report.auditFailure(), true);
         }
-        if (report.portWaitMillis() >= (report.isBusy() ? BUSY_BLOCKED_MILLIS : BLOCKED_MILLIS)) {
+        if (!report.isPaused() && report.portWaitMillis() >= (report.isBusy() ? BUSY_BLOCKED_MILLIS : BLOCKED_MILLIS)) {
             return impaired(
                     Cause.HTTP_BLOCKED, "one has been waiting for " + Phrases.duration(report.portWaitMillis()), false);
         }
         return Optional.empty();
+    }
+
+    /** Pauses also delay probes and syncs, so they take precedence as the cause. */
+    private static Optional<Impairment> pauses(ServiceReport report) {
+        return report.isPaused()
+                ? impaired(Cause.SLOW_RESPONSES, "its process is repeatedly paused, or gets too little CPU time", false)
+                : Optional.empty();
     }
 
     /** Half of the other nodes suffice as a control, so that one hung disk does not hide another. */

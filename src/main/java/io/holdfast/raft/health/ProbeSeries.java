@@ -26,6 +26,7 @@ final class ProbeSeries {
     private final long[] delays = new long[SAMPLES];
     private CompletableFuture<Outcome> pending;
     private long sent;
+    private long sentNanos;
     private int nextSample;
     private int failedRounds;
 
@@ -43,15 +44,18 @@ final class ProbeSeries {
      */
     ProbeResult round(boolean isRunning, long expectedMillis) {
         Symptom failure = new Symptom(Cause.HTTP_TIMEOUT, target.forward() + " does not respond");
+        boolean includesHandshake = sent % PROBES_PER_CONNECTION == 1;
         if (pending.isDone()) {
             var outcome = pending.join();
             failure = outcome.failure();
-            boolean includesHandshake = sent % PROBES_PER_CONNECTION == 1;
             if (failure == null && !includesHandshake) {
-                delays[nextSample] = Math.max(0, outcome.millis() - expectedMillis);
-                nextSample = (nextSample + 1) % SAMPLES;
+                addSample(outcome.millis() - expectedMillis);
             }
             pending = send();
+        } else if (isRunning) {
+            // Otherwise the slowest responses would leave the fewest samples. A handshake doubles the round trips.
+            long waitedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sentNanos);
+            addSample(waitedMillis / (includesHandshake ? 2 : 1) - expectedMillis);
         }
         failedRounds = failure != null && isRunning ? failedRounds + 1 : 0;
         // Not the median, because packet loss delays only some of the responses.
@@ -59,7 +63,13 @@ final class ProbeSeries {
         return new ProbeResult(target.node(), delay, failedRounds, failure);
     }
 
+    private void addSample(long delayMillis) {
+        delays[nextSample] = Math.max(0, delayMillis);
+        nextSample = (nextSample + 1) % SAMPLES;
+    }
+
     private CompletableFuture<Outcome> send() {
+        sentNanos = System.nanoTime();
         boolean closesConnection = ++sent % PROBES_PER_CONNECTION == 0;
         return CompletableFuture.supplyAsync(
                         () -> {

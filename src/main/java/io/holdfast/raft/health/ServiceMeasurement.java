@@ -24,6 +24,9 @@ final class ServiceMeasurement {
     /** After a longer step, threads are waiting because the process was paused or throttled, not because of load. */
     private static final long PUNCTUAL_STEP_MILLIS = 350;
 
+    /** A process is repeatedly paused if this many of the last 8 checks were late. */
+    private static final int LATE_CHECKS = 6;
+
     /** A node is busy if it was saturated in this many of the last 32 checks. */
     private static final int SATURATED_CHECKS = 8;
 
@@ -47,6 +50,7 @@ final class ServiceMeasurement {
     private long portWaitMillis;
     private long stallMillis;
     private int saturatedChecks;
+    private int lateChecks;
     private long cpuNanos = SYSTEM.getProcessCpuTime();
     private long roundNanos = System.nanoTime();
     private double cpuShare;
@@ -59,8 +63,9 @@ final class ServiceMeasurement {
 
     void check(List<LocalGroup> groups, long stepMillis) {
         uptimeMillis += stepMillis;
-        saturatedChecks =
-                (saturatedChecks << 1) | (stepMillis < PUNCTUAL_STEP_MILLIS && Saturation.isSaturated() ? 1 : 0);
+        boolean isLate = stepMillis >= PUNCTUAL_STEP_MILLIS;
+        lateChecks = ((lateChecks << 1) | (isLate ? 1 : 0)) & 0xFF;
+        saturatedChecks = (saturatedChecks << 1) | (!isLate && Saturation.isSaturated() ? 1 : 0);
         portWaitMillis = sensors.isPortWaiting().getAsBoolean() ? portWaitMillis + stepMillis : 0;
         var waiting =
                 groups.stream().flatMap(ServiceMeasurement::waitingPosition).toList();
@@ -70,6 +75,7 @@ final class ServiceMeasurement {
     ServiceReport report() {
         return new ServiceReport(
                 isBusy(),
+                Integer.bitCount(lateChecks) >= LATE_CHECKS,
                 sensors.probe().forwardsRequests(),
                 portWaitMillis,
                 stallMillis,

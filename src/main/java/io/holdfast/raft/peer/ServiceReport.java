@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * What a node has measured of itself and of other nodes. See docs/internals/reachability.md.
  *
  * @param isBusy whether it has just started or has more work than processors, which explains slow responses
+ * @param isPaused whether most of its recent checks were late, because its process was not running
  * @param portWaitMillis for how long its connection to its own HTTP port has been waiting
  * @param stallMillis for how long one of its groups has been waiting for the disk
  * @param recentStallMillis the sum of such waits in the last 8 s
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ServiceReport(
         boolean isBusy,
+        boolean isPaused,
         boolean forwardsRequests,
         long portWaitMillis,
         long stallMillis,

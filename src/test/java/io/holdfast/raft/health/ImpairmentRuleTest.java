@@ -30,6 +30,7 @@ class ImpairmentRuleTest {
     private static final class Member {
         final Map<String, ProbeResult> probes = new TreeMap<>();
         boolean isBusy;
+        boolean isPaused;
         boolean forwards = true;
         long portWaitMillis;
         long stallMillis;
@@ -40,6 +41,7 @@ class ImpairmentRuleTest {
         ServiceReport report() {
             return new ServiceReport(
                     isBusy,
+                    isPaused,
                     forwards,
                     portWaitMillis,
                     stallMillis,
@@ -203,6 +205,23 @@ class ImpairmentRuleTest {
         forOthers("n2", other -> probe(other, "n2", 0, 600, Cause.SECRET));
 
         assertThat(judge("n1").get("n2").isUnready()).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SLOW_DISK", "HTTP_BLOCKED", "HTTP_TIMEOUT"})
+    void pausesOfAProcessAreNamedInsteadOfTheirEffects(Cause effect) {
+        plant("n1", effect, create(1));
+        nodes.get("n1").isPaused = true;
+
+        assertThat(judge("n1").get("n1").detail()).contains("paused");
+    }
+
+    @Test
+    void pausesOfAllProcessesImpairNone() {
+        create(1);
+        nodes.values().forEach(node -> node.isPaused = true);
+
+        assertThat(judge("n1")).isEmpty();
     }
 
     private SplittableRandom create(long seed) {
