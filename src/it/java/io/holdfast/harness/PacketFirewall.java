@@ -89,7 +89,8 @@ public final class PacketFirewall implements Firewall {
 
     @Override
     public URI url(String node) {
-        return URI.create("http://" + address(node) + ":" + cluster.node(node).httpPort());
+        return URI.create(cluster.url(node).getScheme() + "://" + address(node) + ":"
+                + cluster.node(node).httpPort());
     }
 
     @Override

@@ -58,9 +58,13 @@ abstract class ImpairedNodeContract {
 
     abstract URI url(String node);
 
+    ClientAccess access() {
+        return ClientAccess.OPEN;
+    }
+
     @BeforeAll
     void open() throws IOException {
-        var access = ClientAccess.OPEN.with(ADMIN_KEY);
+        var access = access().with(ADMIN_KEY);
         disks = new NodeDisks(3);
         start(disks.under(ClusterPlan.of("impaired", 3))
                 .watchedBy(access)
@@ -184,6 +188,11 @@ abstract class ImpairedNodeContract {
         }
     }
 
+    /** Checks the service through these nodes, whichever node leads. */
+    void awaitService(List<String> nodes) {
+        nodes.forEach(node -> Await.until(TIMEOUT, node + " to serve", () -> probe.unserved(node), List::isEmpty));
+    }
+
     void assertIsAvoided(String node, FindingCode code, String cause) {
         long start = System.nanoTime();
         var healthy = cluster.namesWithout(node);
@@ -193,14 +202,14 @@ abstract class ImpairedNodeContract {
                         .filter(finding -> finding.summary().contains(cause))
                         .isPresent());
         Await.until(TIMEOUT, "other leaders", () -> leaders(healthy.getFirst()), healthy::containsAll);
-        healthy.forEach(other -> Await.until(TIMEOUT, other + " to serve", () -> probe.unserved(other), List::isEmpty));
+        awaitService(healthy);
         new SpeedBound("reaction to " + cause, Duration.ofSeconds(cause.contains("slow") ? 30 : 15))
                 .check(Duration.ofNanos(System.nanoTime() - start));
         healthy.forEach(other -> awaitReadiness(other, true));
     }
 
     /** A disk is measured only while it is written. */
-    private void awaitUnderTraffic(String node, Predicate<DiagnosisReport> condition) {
+    void awaitUnderTraffic(String node, Predicate<DiagnosisReport> condition) {
         new DiagnosisProbe(http, node).await("the expected findings", report -> {
             var unused = probe.unserved(node);
             return condition.test(report);
