@@ -38,12 +38,24 @@ public final class DeliveryClaims {
      * @return those that are still in flight
      */
     List<ReceivedMessage> claim(List<ReceivedMessage> batch, DataGroupMutation mutation) {
+        return decide(batch, Verdict.EXTEND, mutation);
+    }
+
+    /** Requeues the messages of one receive command, or returns them if an attempt has already claimed them. */
+    List<ReceivedMessage> releaseOrKeep(List<ReceivedMessage> batch, DataGroupMutation mutation) {
+        return decide(batch, Verdict.UNSEEN, mutation);
+    }
+
+    private List<ReceivedMessage> decide(List<ReceivedMessage> batch, Verdict verdict, DataGroupMutation mutation) {
         if (batch.isEmpty()) {
             return batch;
         }
         var extension = command(batch, Verdict.EXTEND);
         var queue = batch.getFirst().queue();
-        var reply = shardRouter.submit(queue, mutation, part(batch.getFirst()), extension);
+        var reply = shardRouter.submit(queue, mutation, part(batch.getFirst()), command(batch, verdict));
+        if (verdict == Verdict.UNSEEN && !reply.replayed()) {
+            return List.of();
+        }
         // A stored result may be that of a release.
         var result = reply.replayed() ? shardRouter.propose(queue, extension).result() : reply.result();
         if (!(result instanceof Settled(var outcomes))) {

@@ -116,25 +116,31 @@ public final class MessageReceiver {
 
         /**
          * Collects the messages of earlier attempts, which any shard may have delivered. A shard without a stored result
-         * delivers new messages instead. Those that do not fit are requeued.
+         * delivers new messages instead. Those that do not fit are requeued, unless another attempt has claimed them.
+         * That precedes this attempt's claims, so that two attempts cannot each claim the surplus of the other.
          */
         private void recover(List<Shard> from) {
             var deliveries = new ArrayList<Delivery>();
             for (var shard : from) {
-                int found = deliveries.stream()
-                        .mapToInt(one -> one.messages().size())
-                        .sum();
-                notingFailure(() ->
-                        deliveries.add(take(shard, Math.max(1, receiveOptions.max() - found), DataGroup::submit)));
+                int room = Math.max(1, receiveOptions.max() - count(deliveries));
+                notingFailure(() -> deliveries.add(take(shard, room, DataGroup::submit)));
             }
             deliveries.sort(Comparator.comparing(Delivery::replayed).reversed());
+            for (int left = deliveries.size(); left > 0 && count(deliveries) > receiveOptions.max(); left--) {
+                var surplus = deliveries.removeLast().messages();
+                notingFailure(() -> deliveries.addFirst(new Delivery(claims.releaseOrKeep(surplus, mutation), true)));
+            }
             for (var delivery : deliveries) {
                 if (isFull() || receivedMessages.size() + delivery.messages().size() > receiveOptions.max()) {
                     claims.releaseUnclaimed(delivery.messages(), mutation);
-                } else {
+                } else if (!delivery.messages().isEmpty()) {
                     notingFailure(() -> add(delivery));
                 }
             }
+        }
+
+        private static int count(List<Delivery> deliveries) {
+            return deliveries.stream().mapToInt(one -> one.messages().size()).sum();
         }
 
         private void notingFailure(Runnable step) {
@@ -372,6 +378,9 @@ public final class MessageReceiver {
     /** Returns the messages of one command that this attempt may deliver; see {@link DeliveryClaims}. */
     List<ReceivedMessage> claimed(
             List<ReceivedMessage> batch, boolean replayed, ReceiveOptions receiveOptions, DataGroupMutation mutation) {
+        if (replayed && receiveOptions.requeues() && !mutation.isClientThere()) {
+            return List.of(); // a claim would keep the attempt that took them from requeuing them
+        }
         return replayed && (receiveOptions.isRetry() || receiveOptions.requeues())
                 ? claims.claim(batch, mutation)
                 : batch;

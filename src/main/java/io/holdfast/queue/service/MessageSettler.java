@@ -4,7 +4,6 @@ import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.core.FeatureBound;
-import io.holdfast.core.RemoteQueryResult;
 import io.holdfast.queue.MessageLease;
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueCommand.Settle;
@@ -86,6 +85,7 @@ public final class MessageSettler {
             Part part,
             List<Outcome> outcomes,
             List<ReceivedMessage> grants,
+            boolean replayed,
             @Nullable ClusterException failure) {}
 
     private final ShardRouter shardRouter;
@@ -131,7 +131,10 @@ public final class MessageSettler {
             for (int i = 0; i < one.outcomes().size(); i++) {
                 outcomes[one.part().places().get(i)] = one.outcomes().get(i);
             }
-            receivedMessages.addAll(one.grants());
+            if (receiveOptions != null) {
+                receivedMessages.addAll(
+                        messageReceiver.claimed(one.grants(), one.replayed(), receiveOptions, mutation));
+            }
         }
         return receiveOptions != null && receivedMessages.isEmpty()
                 ? receive(queue, Arrays.asList(outcomes), receiveOptions, mutation)
@@ -205,24 +208,18 @@ public final class MessageSettler {
         try {
             var submitted = shardRouter.submit(
                     part.queue(), mutation, "s" + part.shard().number(), command);
-            var reply = reply(part, submitted);
-            if (receiveOptions == null) {
-                return reply;
-            }
-            var claimed = messageReceiver.claimed(reply.grants(), submitted.replayed(), receiveOptions, mutation);
-            return new PartReply(part, reply.outcomes(), claimed, null);
+            return reply(part, submitted);
         } catch (ClusterException e) {
             var outcome = e instanceof OutcomeUnknownException ? Outcome.UNKNOWN : Outcome.UNAVAILABLE;
             return new PartReply(
-                    part, part.settlements().stream().map(_ -> outcome).toList(), List.of(), e);
+                    part, part.settlements().stream().map(_ -> outcome).toList(), List.of(), false, e);
         }
     }
 
     private static PartReply reply(Part part, DataGroupReply dataGroupReply) {
         return switch (dataGroupReply.result()) {
-            case Settled(var settlings) -> reply(part, settlings, List.of(), null);
-            case SettledAndReceived(var settlings, var leases) ->
-                reply(part, settlings, leases, dataGroupReply.attachment());
+            case Settled(var settlings) -> reply(part, settlings, List.of(), dataGroupReply);
+            case SettledAndReceived(var settlings, var leases) -> reply(part, settlings, leases, dataGroupReply);
             default -> throw Results.unexpected(dataGroupReply.result());
         };
     }
@@ -231,11 +228,12 @@ public final class MessageSettler {
             Part part,
             List<QueueResult.SettleOutcome> settlings,
             List<MessageLease> leases,
-            @Nullable RemoteQueryResult attachment) {
+            DataGroupReply dataGroupReply) {
         return new PartReply(
                 part,
                 settlings.stream().map(MessageSettler::outcome).toList(),
-                MessageReceiver.grants(part.queue(), part.shard(), leases, attachment),
+                MessageReceiver.grants(part.queue(), part.shard(), leases, dataGroupReply.attachment()),
+                dataGroupReply.replayed(),
                 null);
     }
 

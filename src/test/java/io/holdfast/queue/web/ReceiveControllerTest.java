@@ -2,6 +2,7 @@ package io.holdfast.queue.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.core.Request;
 import io.holdfast.queue.QueueCommand;
@@ -22,7 +23,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -355,6 +358,55 @@ class ReceiveControllerTest {
     }
 
     @Test
+    void disconnectedAttemptsThatOverlapLeaveNothingInFlight() throws IOException {
+        send(1);
+        var headers = "Idempotency-Key: " + queue + "\r\nPrefer: requeue, retry\r\n";
+        var second = new FutureTask<Void>(() -> {
+            receiveAndGo(headers);
+            return null;
+        });
+
+        receiveAndGo(headers, group -> runWhileReleasing(group, second));
+
+        Eventually.until(() -> second.isDone() && inState("ready") == 1);
+        assertThat(http.get(queue + "/stats").json().at("/counts/lapsed").asInt())
+                .isZero();
+    }
+
+    /** A group processes requests under its monitor, so another request can overtake one only during a wait. */
+    private static void runWhileReleasing(Object monitor, FutureTask<Void> task) {
+        Thread.startVirtualThread(task);
+        try {
+            while (!task.isDone()) {
+                monitor.wait(10);
+            }
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Test
+    void retryReturnsTheClaimedMessagesIfEarlierAttemptsTookTooMany() {
+        var wide = queue + "w";
+        http.put(wide, "{\"shards\": 2}");
+        http.post(wide + "/messages", "{}");
+        var claimed = attempt(wide + "/receive", "{}", "requeue, retry");
+        char shard = claimed.json().at("/messages/0/id").asString().charAt(0);
+        IntStream.range(0, 10)
+                .mapToObj(i -> http.post(wide + "/messages", "{}", "Holdfast-Group", "g" + i))
+                .map(sent -> sent.json().path("id").asString())
+                .filter(id -> id.charAt(0) == shard)
+                .forEach(id -> http.delete(wide + "/messages/" + id));
+        var late = attempt(wide + "/receive", "{}", "requeue");
+        assertThat(receipt(late)).isNotEqualTo(receipt(claimed));
+
+        var last = attempt(wide + "/receive", "{}", "requeue, retry");
+
+        assertThat(http.get(wide + "/stats").json().path("inFlight").asInt()).isEqualTo(1);
+        assertThat(receipt(last)).isEqualTo(receipt(claimed));
+    }
+
+    @Test
     void retryReturnsTheSameMessagesWhicheverShardsHaveOthers() {
         http.put(queue + "w", "{\"shards\": 6}");
         IntStream.range(0, 30).forEach(_ -> http.post(queue + "w/messages", "{}"));
@@ -410,10 +462,16 @@ class ReceiveControllerTest {
      * Receives a message with a client that disconnects before the response. Returns after the attempt to write it.
      */
     private void receiveAndGo(String header) throws IOException {
+        receiveAndGo(header, _ -> {});
+    }
+
+    private void receiveAndGo(String header, Consumer<DataGroup> beforeSecondCommand) throws IOException {
         long before = receives();
         try (var socket = new Socket("127.0.0.1", port)) {
             for (int i = 0; i < groups.count(); i++) {
-                groups.group(i).beforeNext(() -> close(socket));
+                var group = groups.group(i);
+                group.beforeNext(() -> close(socket));
+                group.beforeNext(() -> beforeSecondCommand.accept(group));
             }
             socket.getOutputStream()
                     .write(("POST " + queue + "/receive HTTP/1.1\r\nHost: x\r\n" + header
