@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -153,6 +154,7 @@ final class FaultyProxies implements AutoCloseable {
         var connection = List.of(exchange.getLocalAddress(), exchange.getRemoteAddress());
         connections.add(connection);
         boolean isReplayed = false;
+        boolean isOverlapped = false;
         for (var fault : faults) {
             boolean isExempt =
                     fault.kind.equals("tls-alert") || (fault.kind.equals("silence") && !silenced.contains(connection));
@@ -165,22 +167,40 @@ final class FaultyProxies implements AutoCloseable {
                     case "replay" -> isReplayed = true;
                     case "observe" -> {}
                     case "disconnect" -> disconnectEarlierAttempt(exchange);
+                    case "overlap" -> isOverlapped = isRetry(exchange);
                     default -> fault.awaitHealing();
                 }
             }
+        }
+        if (isOverlapped) {
+            sendAndDisconnect(node, exchange, body);
+            sendAndDisconnect(node, exchange, body);
         }
         long begun = System.nanoTime();
         HttpResponse<byte[]> response;
         try {
             response = isReplayed ? replay(node, line, exchange, body) : forward(node, exchange, body);
         } finally {
-            var preferences = exchange.getRequestHeaders().getFirst("Prefer");
-            boolean isRetry = preferences != null && preferences.endsWith("retry");
-            if (isRetry || !LONG_POLL.matcher(text).find()) {
+            if (isRetry(exchange) || !LONG_POLL.matcher(text).find()) {
                 longestLatencyNanos.accumulateAndGet(System.nanoTime() - begun, Math::max);
             }
         }
         relay(line, response, exchange);
+    }
+
+    private static boolean isRetry(HttpExchange exchange) {
+        var preferences = exchange.getRequestHeaders().getFirst("Prefer");
+        return preferences != null && preferences.endsWith("retry");
+    }
+
+    /** Imitates an abandoned attempt, which a slow node processes together with the current one. */
+    private static void sendAndDisconnect(URI node, HttpExchange exchange, byte[] body) throws IOException {
+        var request = new StringBuilder("POST " + exchange.getRequestURI() + " HTTP/1.1\r\n");
+        forwarded(exchange.getRequestHeaders()).forEach((name, value) -> request.append(name + ": " + value + "\r\n"));
+        request.append("Host: " + node.getAuthority() + "\r\nContent-Length: " + body.length + "\r\n\r\n");
+        try (var socket = new Socket(node.getHost(), node.getPort())) {
+            socket.getOutputStream().write((request + new String(body, UTF_8)).getBytes(UTF_8));
+        }
     }
 
     /** A node must learn that its client has disconnected. This server cannot detect that, but a retry implies it. */

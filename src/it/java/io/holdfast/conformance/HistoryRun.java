@@ -1,8 +1,6 @@
 package io.holdfast.conformance;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.URI;
@@ -25,7 +23,7 @@ final class HistoryRun {
 
     private static final AtomicInteger RUNS = new AtomicInteger();
     private static final int BATCH = 100;
-    private static final int RUNS_MAX = 2;
+    private static final int LOST_DELIVERIES = 20;
     private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(2);
     private static final JsonNode DRAINED =
             JsonPatterns.object(Map.of("ready", 0, "inFlight", 0, "delayed", 0, "unavailable", List.of()));
@@ -48,28 +46,15 @@ final class HistoryRun {
         this.proxies = proxies;
     }
 
-    /**
-     * A stall of the machine lengthens the disturbances, for which the clients have a margin of a fifteenth of the
-     * visibility timeout. If jobs have suffered in a run with a longer stall, the history is therefore repeated,
-     * and then skipped.
-     */
     static void run(ConformanceCluster cluster, AdapterProcess adapter, WorkerHistory history)
             throws IOException, InterruptedException {
-        for (int number = 1; ; number++) {
+        var verdict = new HistoryVerdict(history);
+        boolean isFinal = false;
+        while (!isFinal) {
             try (var proxies =
                     new FaultyProxies(Collections.nCopies(2, cluster.urls().getFirst()), null)) {
                 var run = new HistoryRun(cluster, adapter, history, proxies);
-                var violations = run.play();
-                if (violations.isEmpty()) {
-                    return;
-                }
-                var stall = proxies.longestLatency();
-                var report = "%s: %s; the nodes took up to %s; %s".formatted(run.name, violations, stall, history);
-                assertThat(stall)
-                        .withFailMessage(() -> report)
-                        .isGreaterThan(history.visibility().dividedBy(15));
-                assumeTrue(number < RUNS_MAX, "the machine is too slow for " + report);
-                System.out.println("repeating " + report);
+                isFinal = verdict.add(run.name, run.play(), proxies.longestLatency());
             }
         }
     }
@@ -78,6 +63,9 @@ final class HistoryRun {
     private Map<String, Object> play() throws IOException, InterruptedException {
         inject("replay", Map.of("match", "/readyz"));
         inject("disconnect", Map.of());
+        if (!Integer.valueOf(1).equals(history.settings().get("shards"))) {
+            overlapRetries();
+        }
         cluster.require("PUT", queue, history.settings());
         history.jobs().stream()
                 .map(WorkerHistory.Job::toMessage)
@@ -96,6 +84,15 @@ final class HistoryRun {
         check(stats);
         cluster.require("DELETE", queue, Map.of());
         return violations;
+    }
+
+    /** During an event, most workers wait for an acknowledgement, so few of their receives would be retried. */
+    private void overlapRetries() {
+        for (int lost = 1; lost <= LOST_DELIVERIES; lost++) {
+            inject("drop-response", Map.of("match", "/receive", "find", "\"receipt\"", "skip", lost, "times", 1));
+        }
+        // Without a limit, the copies would slow down a busy node, and so cause ever more retries.
+        inject("overlap", Map.of("match", "/receive", "times", 3 * LOST_DELIVERIES));
     }
 
     private void perform(WorkerHistory.Event event) throws IOException, InterruptedException {
@@ -194,7 +191,11 @@ final class HistoryRun {
         var journal =
                 JobJournal.of(history, adapter.call("journal", name, Map.of()).required("entries"));
         journal.assertConcurrencyAndOrder();
-        violations.putAll(journal.violations(deadLetters()));
+        var dead = deadLetters();
+        if (JsonPatterns.matches(DRAINED, stats)) {
+            journal.assertNoneIsLost(dead.keySet());
+        }
+        violations.putAll(journal.violations(dead));
         // The timeout of a prefetched message is no failure.
         boolean mayTimeOut = !history.isMild() || history.prefetch() > 0;
         var counts = stats.required("counts");

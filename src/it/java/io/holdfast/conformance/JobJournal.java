@@ -45,6 +45,13 @@ record JobJournal(WorkerHistory history, List<Entry> entries) {
         }
     }
 
+    void assertNoneIsLost(Set<Integer> dead) {
+        var finished = jobsWith("finished");
+        assertThat(jobs(job -> !finished.contains(job) && !dead.contains(job)))
+                .as("jobs that are neither finished nor dead")
+                .isEmpty();
+    }
+
     /**
      * Returns the jobs that have suffered from the events, by what happened to them.
      *
@@ -53,11 +60,9 @@ record JobJournal(WorkerHistory history, List<Entry> entries) {
     Map<String, Object> violations(Map<Integer, String> dead) {
         var found = new TreeMap<String, Set<Integer>>();
         var started = jobsWith("started");
-        var finished = jobsWith("finished");
         var failed = jobsWith("failed");
         Predicate<Integer> hasDied = job -> !dead.getOrDefault(job, "group").equals("group");
         found.put("dead but never started", jobs(hasDied.and(job -> !started.contains(job))));
-        found.put("neither finished nor dead", jobs(job -> !finished.contains(job) && !dead.containsKey(job)));
         if (history.isMild()) {
             found.put("dead but never failed", jobs(hasDied.and(job -> !failed.contains(job))));
             found.put("cancelled", jobsWith("cancelled"));

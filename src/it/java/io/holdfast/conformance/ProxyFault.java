@@ -9,8 +9,8 @@ import tools.jackson.databind.JsonNode;
 /** A fault that a scenario has installed in its proxies. */
 final class ProxyFault {
 
-    private static final Set<String> BEFORE_FORWARDING =
-            Set.of("respond", "replay", "observe", "hold-request", "freeze", "silence", "tls-alert", "disconnect");
+    private static final Set<String> BEFORE_FORWARDING = Set.of(
+            "respond", "replay", "observe", "hold-request", "freeze", "silence", "tls-alert", "disconnect", "overlap");
     private static final Set<String> AFTER_FORWARDING =
             Set.of("drop-response", "hold-response", "delay-response", "rewrite");
 

@@ -25,9 +25,12 @@ class WorkerHistoriesIT {
 
     static final String NAME = "histories";
 
-    /** Seed 4 has unanswered extensions and a lowered limit, 39 uncertain receives, and 85 many slow extensions. */
+    /**
+     * Seed 4 has unanswered extensions and a lowered limit, 54 overlapping retries on two shards, 39 uncertain receives,
+     * and 85 many slow extensions.
+     */
     private static final Seeds HISTORIES =
-            Seeds.count(1).from(4).including(39, 85).thorough(20).soak(200);
+            Seeds.count(1).from(4).including(39, 85, 4, 54).thorough(20).soak(200);
 
     @TestFactory
     List<DynamicTest> messagesFailOnlyIfTheirHandlersDo(@TempDir Path directory) throws Exception {
