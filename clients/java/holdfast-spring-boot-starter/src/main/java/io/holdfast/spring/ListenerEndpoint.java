@@ -46,11 +46,6 @@ record ListenerEndpoint(
         return schedules.isEmpty() || schedules.stream().anyMatch(ScheduleDeclaration::isEnabled);
     }
 
-    /** Returns whether this method can process all messages of another method of its queue. */
-    boolean canReplace(ListenerEndpoint other) {
-        return method.isSameAs(other.method) || (schedules.isEmpty() && other.schedules.isEmpty());
-    }
-
     /** Returns the source for one start of the listener. */
     ListenerSource open(StartupDeadline deadline) {
         var source = sources.apply(deadline);

@@ -18,7 +18,7 @@ public interface QueueListenerRegistry {
     /**
      * Stops a listener and waits for its running invocations, which are interrupted after {@code
      * holdfast.client.listener.shutdown-timeout}. When called from a listener method, returns without waiting.
-     * The other listeners of its queue receive nothing meanwhile, unless they can process its messages.
+     * Its messages wait. If 100 of them do, the listeners that share its queue wait too.
      */
     void stop(String id);
 

@@ -25,6 +25,7 @@ final class QueueWorker implements Runnable {
     private static final Duration POLL = Duration.ofSeconds(2);
 
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+    private static final Duration WARNING_INTERVAL = Duration.ofMinutes(10);
 
     /** How often a worker that waits for another listener checks whether either has been started or stopped. */
     private static final long RECHECK_MILLIS = 100;
@@ -61,6 +62,7 @@ final class QueueWorker implements Runnable {
     /** The processed messages that the next receive acknowledges. */
     private List<ReceivedMessage> done = List.of();
 
+    private long nextWarningNanos = System.nanoTime();
     private volatile boolean isStopping;
     private volatile boolean isCancelled;
 
@@ -155,7 +157,7 @@ final class QueueWorker implements Runnable {
             return; // cancelled
         }
         predecessors = List.of();
-        while (awaitOtherListeners()) {
+        while (awaitRoom()) {
             var messages = receive();
             startNanos.clear();
             messages.forEach(message -> message.keepHidden(new Loss(this, message)));
@@ -168,23 +170,27 @@ final class QueueWorker implements Runnable {
             }
         }
         acknowledge(done);
+        router.waiting.remove(message -> true, this::release);
     }
 
-    /** Waits until all messages of the queue have a running method. Returns false if this worker is stopped. */
-    private boolean awaitOtherListeners() {
-        var missing = router.missingListener(endpoint);
-        if (missing.isPresent() && !isStopping) {
-            LOG.warn(
-                    "{} receives nothing while the listener {} of its queue is stopped; start that, or use separate queues",
-                    method,
-                    missing.get().id());
+    /** Waits while too many messages wait for stopped listeners. Returns false if this worker is stopped. */
+    private boolean awaitRoom() {
+        while (!isStopping) {
+            router.waiting.remove(message -> router.route(endpoint, message).isPresent(), this::release);
+            if (!router.waiting.isFull()) {
+                return !isStopping;
+            }
+            fault = new ListenerFault(
+                    "blocked by the backlog of the stopped listeners " + router.stoppedListeners(), false);
+            if (nextWarningNanos - System.nanoTime() <= 0) {
+                nextWarningNanos = System.nanoTime() + WARNING_INTERVAL.toNanos();
+                LOG.warn("{} is {}; start them, or use separate queues", method, fault.description());
+            }
             acknowledge(done);
             done = List.of();
-            while (!isStopping && router.missingListener(endpoint).isPresent()) {
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RECHECK_MILLIS));
-            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RECHECK_MILLIS));
         }
-        return !isStopping;
+        return false;
     }
 
     /** Waits until the method is below its concurrency. Returns false if its listener or this worker is stopped. */
@@ -248,7 +254,7 @@ final class QueueWorker implements Runnable {
     private boolean process(
             ListenerEndpoint target, List<ReceivedMessage> messages, Consumer<List<ReceivedMessage>> onSuccess) {
         if (messages.isEmpty() || !acquirePermit(target)) {
-            messages.forEach(message -> settle(message, message::release));
+            messages.forEach(this::release);
             return false;
         }
         method = target.method();
@@ -308,7 +314,7 @@ final class QueueWorker implements Runnable {
             boolean isDone = false;
             if (!message.isSettled()) {
                 if (failed.contains(message.group())) {
-                    settle(message, message::release);
+                    release(message);
                 } else {
                     isDone = processAlone(message);
                 }
@@ -324,8 +330,8 @@ final class QueueWorker implements Runnable {
         if (target.isPresent()) {
             return process(target.get(), List.of(message), this::acknowledge);
         }
-        if (isStopping || router.awaitsListener(message)) { // a listener was stopped during the receive
-            settle(message, message::release);
+        if (isStopping || router.awaitsListener(message)) {
+            router.waiting.add(message);
             return false;
         }
         // Not a dead letter at once, because another version of the application may have the method.
@@ -394,7 +400,7 @@ final class QueueWorker implements Runnable {
         if (timeout != null && System.nanoTime() - startNanos.get(message) >= timeout.toNanos()) {
             settle(message, () -> message.fail(method + " exceeded its timeout of " + timeout.toMillis() + " ms"));
         } else {
-            settle(message, message::release);
+            release(message);
         }
     }
 
@@ -410,6 +416,10 @@ final class QueueWorker implements Runnable {
                     messages.size(),
                     e.toString());
         }
+    }
+
+    private void release(ReceivedMessage message) {
+        settle(message, message::release);
     }
 
     private void settle(ReceivedMessage message, Runnable end) {

@@ -16,6 +16,8 @@ import org.springframework.util.Assert;
  */
 final class ScheduleRouter {
 
+    final WaitingMessages waiting = new WaitingMessages();
+
     private final List<ListenerEndpoint> endpoints;
     private final Predicate<String> isRunning;
     private final Map<ListenerMethod, Semaphore> permits = new HashMap<>();
@@ -54,13 +56,11 @@ final class ScheduleRouter {
         return candidates(message).stream().anyMatch(ListenerEndpoint::expectsMessages);
     }
 
-    /** Returns a stopped listener whose messages no other can take. A receive cannot leave these in the queue. */
-    Optional<ListenerEndpoint> missingListener(ListenerEndpoint receiver) {
+    List<String> stoppedListeners() {
         return endpoints.stream()
-                .filter(endpoint -> endpoint.expectsMessages() && !receiver.canReplace(endpoint))
-                .filter(endpoint ->
-                        endpoints.stream().noneMatch(other -> other.canReplace(endpoint) && isRunning(other)))
-                .findFirst();
+                .map(ListenerEndpoint::id)
+                .filter(isRunning.negate())
+                .toList();
     }
 
     boolean isRunning(ListenerEndpoint endpoint) {

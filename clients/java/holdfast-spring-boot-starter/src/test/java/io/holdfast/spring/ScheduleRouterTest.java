@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.holdfast.client.FakeNode;
 import io.holdfast.client.FakeNode.Answer;
+import io.holdfast.client.Holdfast;
 import io.holdfast.client.ReceivedMessage;
 import io.holdfast.client.Waits;
 import java.io.IOException;
@@ -183,18 +184,45 @@ class ScheduleRouterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"plain, '', work", "purge, purge, purge"})
-    void messagesOfAStoppedListenerWaitInTheQueue(String listener, String schedule, String method) {
-        send("m", schedule);
-        application
+    @CsvSource({"plain, ''", "purge, purge"})
+    void messageOfAStoppedListenerWaitsWhileTheOthersContinue(String listener, String schedule) {
+        sendOftenReleased("m", schedule);
+        send("r", "refresh");
+        withStopped(listener).run(context -> {
+            eventually(() -> calls.contains("refresh for r"));
+            Waits.sleep(500);
+            assertThat(node.calls("/release")).isEmpty();
+            context.getBean(QueueListenerRegistry.class).start(listener);
+            eventually(() -> !node.calls("/receipts/m/release").isEmpty());
+            assertThat(node.calls("/fail")).isEmpty();
+        });
+    }
+
+    @Test
+    void backlogOfAStoppedListenerIsAFaultOfTheOthersAndIsReleasedWhenTheyStop() {
+        for (int number = 0; number < 150; number++) {
+            sendOftenReleased("m" + number, "");
+        }
+        withStopped("plain").run(context -> {
+            var listeners = context.getBean(QueueListeners.class);
+            var client = context.getBean(Holdfast.class);
+            eventually(() -> listeners.faults(client).size() == 2);
+            assertThat(listeners.faults(client).values())
+                    .allMatch(fault -> !fault.isFatal() && fault.description().contains("[plain]"));
+        });
+        assertThat(ready).isNotEmpty();
+        assertThat(node.calls.stream().map(call -> call.target() + call.text()))
+                .anyMatch(request -> request.contains("m99") && request.contains("release"));
+    }
+
+    private void sendOftenReleased(String id, String schedule) {
+        ready.add(Map.of("id", id, "receipt", id, "attempt", 90, "attributes", Map.of("schedule", schedule)));
+    }
+
+    private ApplicationContextRunner withStopped(String listener) {
+        return application
                 .withBean(Plain.class, () -> new Plain(calls))
-                .withPropertyValues("holdfast.client.listeners." + listener + ".auto-startup=false")
-                .run(context -> {
-                    Waits.sleep(1_000);
-                    assertThat(node.calls("/receive")).isEmpty();
-                    context.getBean(QueueListenerRegistry.class).start(listener);
-                    eventually(() -> calls.contains(method + " for m"));
-                });
+                .withPropertyValues("holdfast.client.listeners." + listener + ".auto-startup=false");
     }
 
     @Test
