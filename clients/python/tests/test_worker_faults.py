@@ -138,3 +138,17 @@ def test_reason_of_a_failure_escapes_only_surrogates(stub: StubNode, jobs: Queue
     jobs.worker(handle)
     eventually(lambda: stub.seen("/fail"))
     assert stub.seen("/fail")[0].body["reason"] == "Größe \\ud800"
+
+
+def test_shards_are_extended_separately(stub: StubNode, jobs: Queue) -> None:
+    def batches() -> list[set[str]]:
+        return [{item["receipt"] for item in each.body["extends"]} for each in stub.seen("extends")]
+
+    def await_extension(*_: Message) -> None:
+        eventually(lambda: any("0-a" in batch for batch in batches()))
+
+    for name in "0-a", "1-a", "0-b":
+        stub.enqueue(1, id=name, receipt=name, visibilityMillis=9000)
+    jobs.worker(await_extension, concurrency=3)
+    await_extension()
+    assert {"0-a", "0-b"} in batches()

@@ -45,13 +45,20 @@ async function settleBatch(
   }
 }
 
-/** After a subscription was renewed, its deliveries belong to several queues. */
+/**
+ * Groups deliveries by shard, because a response waits for all shards of its request.
+ * After a subscription was renewed, they also belong to several queues.
+ */
 export function batches(deliveries: Delivery[]): [queue: string, batch: Delivery[]][] {
   const result: [string, Delivery[]][] = [];
+  const open = new Map<string, Delivery[]>();
   for (const delivery of deliveries) {
-    const [queue, batch = []] = result.at(-1) ?? [];
-    if (queue === delivery.queue && batch.length < BATCH_MAX) batch.push(delivery);
-    else result.push([delivery.queue, [delivery]]);
+    const { queue, row } = delivery;
+    const shard = `${queue} ${row.id.slice(0, row.id.indexOf("-") + 1)}`;
+    const batch = open.get(shard) ?? [];
+    if (!batch.length) result.push([queue, batch]);
+    if (batch.push(delivery) < BATCH_MAX) open.set(shard, batch);
+    else open.delete(shard);
   }
   return result;
 }

@@ -124,3 +124,14 @@ test("a receive beyond the limit of messages in flight counts as empty", LIMIT, 
   assert.equal(new Set(node.requests.map(({ headers }) => headers["idempotency-key"])).size, node.requests.length);
   assert.deepEqual(node.warnings, []);
 });
+
+test("shards are extended separately", LIMIT, async () => {
+  await using node = await StubNode.start();
+  for (const id of ["0-a", "1-a", "0-b"]) node.enqueue(1, { id, receipt: id, visibilityMillis: 9000 });
+  const batches = () => node.extensions().map(({ body }) => String(body.match(/\d-[ab]/g)));
+  node.respond = ({ body }) => (body.includes("extends") && body.includes("1-a") ? never() : undefined);
+  const extended = until(() => batches().some((batch) => batch.includes("0-a")));
+  await node.client.queue("q").consume(() => extended, { concurrency: 3 });
+  await extended;
+  assert(batches().includes("0-a,0-b"), batches().join(" "));
+});

@@ -262,9 +262,11 @@ class VisibilityExtender:
             self._channel.run(self._extend_all([it for it in pending if it.extension_due < now + it.visibility / 6]))
 
     async def _extend_all(self, deliveries: list[Delivery]) -> None:
-        """One after another, the batches of many messages would miss their deadline on a slow cluster."""
-        queues = [list(group) for _, group in groupby(deliveries, key=lambda delivery: delivery.queue)]
-        batches = [each[start : start + BATCH_MAX] for each in queues for start in range(0, len(each), BATCH_MAX)]
+        """Sends all batches at once. Each has one shard, because a response waits for all shards of its request."""
+        shards: dict[tuple[str, str], list[Delivery]] = {}
+        for delivery in deliveries:
+            shards.setdefault((delivery.queue, delivery.message.id.rpartition("-")[0]), []).append(delivery)
+        batches = [each[at : at + BATCH_MAX] for each in shards.values() for at in range(0, len(each), BATCH_MAX)]
         await asyncio.gather(*map(self._extend, batches))
 
     async def _extend(self, batch: list[Delivery]) -> None:

@@ -40,16 +40,16 @@ public final class MessageQueue {
     /** A guard applies to a whole request and can fail at only some of its shards, so guarded calls share none. */
     private final boolean isGuarded;
 
-    MessageQueue(Queues.Shared shared, Queues queues, Guard guard) {
+    MessageQueue(Queues.Shared shared, Queues queues) {
         this.shared = shared;
         this.queues = queues;
         background = queues.background;
         interceptor = queues.interceptor;
-        cluster = shared.endpoint().cluster();
-        name = shared.endpoint().name();
-        endpoint = new QueueEndpoint(cluster, name, shared.endpoint().consumer(), guard);
-        isGuarded = guard != null;
-        extender = isGuarded ? new VisibilityExtender(endpoint, background) : shared.extender();
+        endpoint = shared.endpoint();
+        cluster = endpoint.cluster();
+        name = endpoint.name();
+        isGuarded = endpoint.guard() != null;
+        extender = shared.extender();
     }
 
     /** Returns the name of the queue. */
@@ -59,7 +59,7 @@ public final class MessageQueue {
 
     /** Returns a view of this queue whose changes to messages, groups and schedules fail once the guard's lock is lost. */
     public MessageQueue guardedBy(Guard guard) {
-        return new MessageQueue(shared, queues, guard);
+        return queues.get(name, guard);
     }
 
     /** Creates the queue if it does not exist, and returns whether it did. An existing queue keeps its settings. */
@@ -134,7 +134,7 @@ public final class MessageQueue {
      * Receives the available messages, waiting if there are none. If the thread is interrupted, messages that the node
      * could not deliver become available to other consumers immediately. A request that gets no response may have taken
      * messages, so it is retried for the {@linkplain HoldfastBuilder#requestLimit request limit}, whatever the wait.
-     * After that, the next call with at least the same {@code max} continues it, unless this queue is guarded.
+     * After that, the next call with the same guard and at least the same {@code max} continues it.
      *
      * @param max the maximum number of messages, from 1 to 100
      * @param wait the maximum time to wait for the first message
@@ -172,8 +172,7 @@ public final class MessageQueue {
             unsent = List.of();
         }
         var receiver = new Receiver(unsent, max, purpose, Wait.of(wait));
-        var received =
-                isGuarded ? endpoint.receive(receiver, receiver.deadline, uncertain -> {}) : receiveShared(receiver);
+        var received = receiveShared(receiver);
         try {
             acknowledge(receiver.undecided());
         } catch (HoldfastException e) { // the caller must still get the received messages

@@ -69,12 +69,12 @@ record QueueEndpoint(ClusterClient cluster, String name, String consumer, Guard 
         settle(new Settlement(Settlement.Kind.RELEASE, message.text("receipt"), Map.of()));
     }
 
-    /** Makes one attempt to extend messages, and returns their outcomes. */
-    List<String> extend(List<Settlement> extensions, UnaryOperator<Request> attempt) {
+    /** Makes one attempt to extend messages of one shard, and returns their outcomes. */
+    List<String> extend(String shard, List<Settlement> extensions, UnaryOperator<Request> attempt) {
         boolean isSingle = extensions.size() == 1;
         var request = isSingle ? extensions.get(0).toRequest(path("/receipts/")) : settleRequest(extensions);
         try {
-            var reply = send(attempt.apply(request.inBulkhead("extensions")));
+            var reply = send(attempt.apply(request.inBulkhead("extensions/" + shard)));
             return isSingle ? List.of("done") : outcomes(reply);
         } catch (HoldfastException e) {
             if (!e.code().equals("stale-receipt")) {

@@ -8,7 +8,7 @@ import java.util.function.Function;
 /** The parts of a client that its queue and topic handles share. */
 final class Queues {
 
-    /** The shared requests of one queue. */
+    /** The shared requests of one queue, under one guard or none. */
     record Shared(
             QueueEndpoint endpoint,
             SharedSends<String> sends,
@@ -35,16 +35,20 @@ final class Queues {
     }
 
     MessageQueue get(String name) {
+        return get(name, null);
+    }
+
+    MessageQueue get(String name, Guard guard) {
         var shared = shared(
                 inUse,
-                new QueueEndpoint(cluster, name, consumer, null),
+                new QueueEndpoint(cluster, name, consumer, guard),
                 endpoint -> new Shared(
                         endpoint,
                         new SharedSends<>(endpoint, background),
                         new SharedSettlements(endpoint, background),
                         new SharedReceives(endpoint, background),
                         new VisibilityExtender(endpoint, background)));
-        return new MessageQueue(shared, this, null);
+        return new MessageQueue(shared, this);
     }
 
     SharedSends<Publication> publications(TopicEndpoint topic) {

@@ -64,6 +64,9 @@ final class SharedReceives implements Coalescer.Operation<Receiver, List<JsonObj
     }
 
     private List<JsonObject> receive(Receiver receiver, boolean isAlone) throws InterruptedException {
+        if (endpoint.guard() != null) { // guarded calls share no request
+            return poll(receiver, receiver.deadline);
+        }
         for (boolean mayPoll = isAlone; ; mayPoll = true) {
             if (mayPoll && idle.tryBeginPoll()) {
                 try {

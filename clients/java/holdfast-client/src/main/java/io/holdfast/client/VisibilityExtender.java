@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Extends the running and prefetched messages of one queue in batches, so that a slow cluster gets no more requests
- * than a fast one. The attempts overlap like those of a {@link Renewal}.
+ * than a fast one. The attempts overlap like those of a {@link Renewal}. Each shard has its own batches, because a
+ * response waits for all shards of its request.
  */
 final class VisibilityExtender {
 
@@ -77,15 +79,21 @@ final class VisibilityExtender {
                     .filter(message -> message.delivery.nanosUntilRenewal()
                             < message.visibility().toNanos() / 6)
                     .sorted(Comparator.comparing(ReceivedMessage::receipt))
-                    .toList();
-            BatchParts.of(
-                            dueSoon,
-                            MessageQueue.BATCH_MAX,
-                            message -> message.receipt().length())
-                    .parts()
-                    .forEach(this::begin);
+                    .collect(Collectors.groupingBy(VisibilityExtender::shard));
+            for (var ofShard : dueSoon.values()) {
+                BatchParts.of(
+                                ofShard,
+                                MessageQueue.BATCH_MAX,
+                                message -> message.receipt().length())
+                        .parts()
+                        .forEach(this::begin);
+            }
         }
         messages.keySet().forEach(this::schedule);
+    }
+
+    private static String shard(ReceivedMessage message) {
+        return message.id().substring(0, message.id().indexOf('-') + 1);
     }
 
     private void begin(List<ReceivedMessage> batch) {
@@ -105,6 +113,7 @@ final class VisibilityExtender {
         boolean isTemporary = false;
         try {
             var outcomes = endpoint.extend(
+                    shard(batch.get(0)),
                     batch.stream().map(ReceivedMessage::extension).toList(),
                     Renewal.attempt(attempt, batch.get(0).visibility()));
             linger = Wait.NONE;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.holdfast.client.FakeNode.Answer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
@@ -60,6 +61,19 @@ class DeliveryTest extends FakeNodeFixture {
         var message = message(Duration.ofSeconds(15), HOUR);
         message.keepHidden(lost::countDown);
         assertFalse(message.isLost());
+    }
+
+    @Test
+    void shardsAreExtendedSeparately() {
+        node.on("/settle", Answer.NONE);
+        node.on("/receipts/1-a", Answer.NONE);
+        long sentNanos = System.nanoTime();
+        for (var id : List.of("0-a", "1-a")) {
+            var fields = new JsonObject(Map.of("id", id, "receipt", id, "visibilityMillis", 9_000));
+            new ReceivedMessage(holdfast.queue("jobs"), fields, sentNanos).keepHidden(lost::countDown);
+        }
+        eventually(() -> !node.calls("/receipts/0-a").isEmpty() || lost.getCount() == 0);
+        assertEquals(List.of(), node.calls("/settle"));
     }
 
     @Test

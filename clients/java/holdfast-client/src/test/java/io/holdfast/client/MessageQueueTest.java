@@ -204,6 +204,25 @@ class MessageQueueTest {
     }
 
     @Test
+    void uncertainReceiveIsContinuedOnlyUnderItsGuard() throws InterruptedException {
+        holdfast.close();
+        holdfast = node.client().requestLimit(Duration.ofSeconds(6)).build();
+        var jobs = holdfast.queue("jobs");
+        var guard = new Guard("demo", 1);
+        node.on("/receive", call -> Answer.problem(504, "outcome-unknown"));
+        assertThrows(OutcomeUnknownException.class, () -> jobs.guardedBy(guard).receive(1, Duration.ZERO));
+        var key = node.calls("/receive").get(0).header("Idempotency-Key");
+        node.on("/receive", call -> {
+            var id = call.header("Idempotency-Key").equals(key) ? "lost" : "new";
+            return Answer.json(200, Map.of("messages", List.of(Map.of("id", id))));
+        });
+
+        assertEquals("new", jobs.receive(1, Duration.ZERO).get(0).id());
+        assertEquals(
+                "lost", jobs.guardedBy(guard).receive(1, Duration.ZERO).get(0).id());
+    }
+
+    @Test
     void emptyBatchSendsNoRequest() {
         assertEquals(List.of(), queue.sendAll(batch(0)));
         assertEquals(List.of(), node.calls);
