@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # A disposable Kubernetes, for the stage "kubernetes" and for prove/kubernetes. Sourced from the top of the checkout.
 #
-# CI_KUBERNETES optionally names a program with these commands:
+# CI_KUBERNETES optionally names a program, such as .ci/kind, with these commands:
 #   up                    starts a cluster, with its state in the directory KUBERNETES_STATE
 #   load IMAGE [NAME...]  copies an image from the container engine, and gives it further names
 #   run COMMAND...        runs a command that can reach the cluster, with kubectl, helm and KUBECONFIG

@@ -3,8 +3,8 @@
 
 CI_STATE=$PWD/target/ci
 
-# A directory with the published files of the releases, and a program that starts a container engine with the base images.
-# Both are optional.
+# An independent copy of the released files, and a program that starts a container engine with the base images.
+# Both are optional: the files have checksums, and a running engine pulls its images.
 : "${CI_RELEASES:=../shared/releases}"
 : "${CI_BASE_IMAGES:=../shared/tools/base-images}"
 
@@ -22,8 +22,14 @@ TEST_JVM+=" -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
 if grep -qs '\[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then TEST_JVM+=" -XX:+UseTransparentHugePages"; fi
 export MAVEN_OPTS=${MAVEN_OPTS:-$TEST_JVM -XX:+UseParallelGC}
 
-skip() { # what, why
-  echo "SKIPPED $1: $2" >>"$CI_STATE/skipped"
+# Reports a missing prerequisite. If stages or jobs were requested by name, those that need it fail.
+skip() { # name, what, why
+  if [ -n "$CI_REQUESTED" ]; then
+    require "$1"
+    echo "UNAVAILABLE $2: $3"
+  else
+    echo "SKIPPED $2: $3"
+  fi >>"$CI_STATE/skipped"
 }
 
 # Makes the tests that need this fail without it, instead of being skipped.

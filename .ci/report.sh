@@ -75,16 +75,16 @@ print_failures() {
 }
 
 # Prints the closing count, and fails unless all is well. A job that failed outside the tests counts as one failure.
-# A run without tests passes only if it has skipped the stage that needs Kubernetes.
+# A run without tests passes only if its jobs were named, because some jobs have no tests.
 print_count() { # the failed jobs, if any
   touch "$CI_STATE/skipped"
   cat "$CI_STATE/skipped"
-  list_classes | awk -v jobs="$1" -v omitted="$(grep -c "^SKIPPED Kubernetes:" "$CI_STATE/skipped")" \
-    -v skipped="$(wc -l <"$CI_STATE/skipped")" '
+  list_classes | awk -v jobs="$1" -v named="$CI_REQUESTED" \
+    -v skipped="$(grep -c ^SKIPPED "$CI_STATE/skipped")" '
     { passed += $2; failed += $3; skipped += $4 }
     END {
       if (jobs != "" && failed == 0) failed = 1
       printf "%d passed, %d failed, %d skipped\n", passed, failed, skipped
-      exit (failed > 0 || (passed == 0 && !omitted))
+      exit (failed > 0 || (passed == 0 && named == ""))
     }'
 }

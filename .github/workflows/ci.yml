@@ -26,7 +26,8 @@ jobs:
           distribution: temurin
           java-version: 25
       - uses: mamba-org/setup-micromamba@v3
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run ${{ matrix.stage }}
+      # The image of the runner includes kind.
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" CI_KUBERNETES=.ci/kind .ci/run ${{ matrix.stage }}
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

@@ -184,8 +184,13 @@ class CiScriptTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"up, 0, SKIPPED Kubernetes", "load, 1, FAILED with exit code"})
-    void kubernetesIsStoppedWhenItsSetupFails(String failing, int exitCode, String message) throws IOException {
+    @CsvSource({
+        "'', up, 0, SKIPPED Kubernetes",
+        "kubernetes, up, 1, UNAVAILABLE Kubernetes",
+        "'', load, 1, FAILED with exit code"
+    })
+    void kubernetesIsStoppedWhenItsSetupFails(String stages, String failing, int exitCode, String message)
+            throws IOException {
         Files.copy(Path.of(".ci/job"), home.resolve("real-job"));
         define("kubernetes", "kubernetes 1 -", """
                 printf -- '-Dholdfast.%s=required\\n' containers upgrade >>target/ci/required
@@ -193,11 +198,22 @@ class CiScriptTest {
                 """);
         install("cluster", "echo $1 >>calls; [ $1 != " + failing + " ]");
 
-        var run = run("CI_KUBERNETES=./cluster .ci/run unit kubernetes");
+        var run = run("CI_KUBERNETES=./cluster .ci/run " + stages);
 
         assertThat(run.output()).contains(message);
         assertThat(run.exitCode()).isEqualTo(exitCode);
         assertThat(home.resolve("calls")).content().endsWith(failing + "\ndown\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 0, SKIPPED chart: no helm", "unit, 1, UNAVAILABLE chart: no helm"})
+    void missingProgramIsRequiredOnlyByANamedStage(String stages, int exitCode, String message) throws IOException {
+        define("chart", "unit 1 -", "bash -c '. .ci/environment.sh; skip helm chart \"no helm\"; ! is_required helm'");
+
+        var run = run(".ci/run " + stages);
+
+        assertThat(run.output()).contains(message);
+        assertThat(run.exitCode()).isEqualTo(exitCode);
     }
 
     private void install(String program, String commands) throws IOException {
