@@ -425,7 +425,18 @@
                         <configuration>
                             <compilerArgs combine.children="append">
                                 <arg>${test.compiler-option}</arg>
+                                <!-- As in the Java client, where a resource is often a lock that is only held. -->
+                                <arg>-Xlint:-try</arg>
+                                <!-- Otherwise each JVM generates code for each concatenation that it executes. -->
+                                <arg>-XDstringConcat=inline</arg>
                             </compilerArgs>
+                            <!-- These need other libraries; the conformance suite and bench/run compile them. -->
+                            <testExcludes>
+                                <testExclude>**/SpringAdapter.java</testExclude>
+                                <testExclude>**/CuratorDriver.java</testExclude>
+                                <testExclude>**/HazelcastDriver.java</testExclude>
+                                <testExclude>**/RabbitMqDriver.java</testExclude>
+                            </testExcludes>
                         </configuration>
                     </execution>
                 </executions>
@@ -464,6 +475,10 @@
                             <sources>
                                 <source>src/it/java</source>
                                 <source>src/bench/java</source>
+                                <!-- The Java client's build depends on the server, so its sources are compiled here. -->
+                                <source>clients/java/holdfast-client/src/main/java</source>
+                                <source>src/it-client/java</source>
+                                <source>src/bench-drivers/java</source>
                             </sources>
                         </configuration>
                     </execution>
@@ -679,7 +694,7 @@
         <profile>
             <id>full</id>
             <properties>
-                <test.compiler-option>-Xplugin:ErrorProne ${errorprone.checks} -Xep:NullAway:OFF</test.compiler-option>
+                <test.compiler-option>-Xplugin:ErrorProne ${errorprone.checks} -Xep:NullAway:OFF -XepExcludedPaths:.*/holdfast-client/src/.*</test.compiler-option>
                 <test.excluded-tags/>
                 <test.processes>${test.processes-max}</test.processes>
                 <system-tests.skip>false</system-tests.skip>

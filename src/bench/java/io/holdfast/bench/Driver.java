@@ -8,9 +8,9 @@ import java.util.Optional;
 /**
  * Runs operations through the Java client of one system. Each driver is one instance of that client.
  *
- * <p>The implementations are in {@code src/bench-drivers}, which only {@code bench/run} compiles, so that the build
- * does not depend on the clients. Each has a constructor that takes the {@link Settings}, and overrides the methods for
- * the parts in which its system takes part.
+ * <p>The implementations are in {@code src/bench-drivers}. Only {@code bench/run} compiles those of the peers, so
+ * that the build does not depend on their clients. Each has a constructor that takes the {@link Settings}, and
+ * overrides the methods for the parts in which its system takes part.
  */
 interface Driver extends AutoCloseable {
 

@@ -26,7 +26,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Implements the operations with the Java client. {@code ApplicationLoader} compiles this class. */
+/** Implements the operations with the Java client. */
 public final class JavaApplication implements Application {
 
     private static final String LOCK = "ledger";

@@ -8,8 +8,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
-/** Holds the lock with the Java client. {@code ClientSources} compiles this class. */
-public final class JavaLockHolder implements LockHolder {
+/** Holds one lock with the Java client. */
+public final class JavaLockHolder implements AutoCloseable {
+
+    public static final String LOCK = "ledger";
 
     private final Holdfast holdfast;
     private final Hold hold;
@@ -22,17 +24,16 @@ public final class JavaLockHolder implements LockHolder {
         hold = holdfast.locks().acquire(LOCK, LockOptions.atOnce());
     }
 
-    @Override
+    /** Whether the client still holds the lock. Once this is false, it stays false. */
     public boolean isHeld() {
         return hold.isHeld();
     }
 
-    @Override
     public long token() {
         return hold.token();
     }
 
-    @Override
+    /** Acquires and releases another lock in the same session, and returns whether the cluster served that. */
     public boolean reachesCluster() {
         try (var _ = holdfast.locks().acquire(UUID.randomUUID().toString(), LockOptions.atOnce())) {
             return true;

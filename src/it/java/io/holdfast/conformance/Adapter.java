@@ -18,8 +18,11 @@ record Adapter(String name, JsonNode declaration) {
 
     static final Path SUITE = Path.of("clients", "conformance");
 
-    private static final String SOURCES = "src/it-client/java";
-    private static final String CLASSES = "target/conformance";
+    /** The Java client is compiled with the tests. */
+    static final String CLIENT_CLASSES = "target/test-classes";
+
+    private static final String SPRING_SOURCE = "src/it-client/java/io/holdfast/conformance/SpringAdapter.java";
+    private static final String SPRING_CLASSES = "target/conformance";
     private static final String STARTER = "clients/java/holdfast-spring-boot-starter/target/classes";
     private static final Pattern SPRING_LIBRARIES =
             Pattern.compile("/(spring|jackson|micrometer|slf4j|commons-logging|jspecify)-[^/]*jar$");
@@ -38,24 +41,8 @@ record Adapter(String name, JsonNode declaration) {
         assumeTrue(!wanted.isEmpty(), "needs the tools that clients/conformance/run installs");
         var selected = all().stream().filter(it -> it.name.matches(wanted)).toList();
         assertThat(selected).as("adapters that match %s", wanted).isNotEmpty();
-        if (selected.stream().anyMatch(it -> it.name.equals("java"))) {
-            compileJava();
-        }
+
         return selected;
-    }
-
-    /** The server's build does not depend on the Java client. String concatenation is inlined to start faster. */
-    private static void compileJava() {
-        compile(
-                "--source-path=clients/java/holdfast-client/src/main/java" + File.pathSeparator + SOURCES,
-                "JavaAdapter");
-    }
-
-    private static void compile(String path, String adapter) {
-        var source = SOURCES + "/io/holdfast/conformance/" + adapter + ".java";
-        String[] arguments = {"-proc:none", "-XDstringConcat=inline", "-d", CLASSES, path, source};
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
-                .isZero();
     }
 
     /** Returns this Java adapter with the starter's listeners as its workers. It uses the server's copy of Spring. */
@@ -66,9 +53,11 @@ record Adapter(String name, JsonNode declaration) {
         var libraries = Pattern.compile(File.pathSeparator)
                 .splitAsStream(System.getProperty("java.class.path"))
                 .filter(SPRING_LIBRARIES.asPredicate());
-        var path =
-                Stream.concat(Stream.of(CLASSES, STARTER), libraries).collect(Collectors.joining(File.pathSeparator));
-        compile("--class-path=" + path, "SpringAdapter");
+        var path = Stream.concat(Stream.of(SPRING_CLASSES, CLIENT_CLASSES, STARTER), libraries)
+                .collect(Collectors.joining(File.pathSeparator));
+        String[] arguments = {"-proc:none", "-d", SPRING_CLASSES, "--class-path=" + path, SPRING_SOURCE};
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
+                .isZero();
         var copy = declaration.deepCopy();
         var command = copy.withArrayProperty("command");
         command.set(command.size() - 2, path);

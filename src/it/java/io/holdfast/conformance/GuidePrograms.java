@@ -31,8 +31,8 @@ final class GuidePrograms {
     private static final String PYTHON = absolute("target/tools/python/bin/python");
     private static final String JAVA = System.getProperty("java.home") + "/bin/java";
 
-    /** {@link Adapter} has compiled the Java client into this directory. */
-    private static final String CLASS_PATH = absolute("target/conformance");
+    private static final String CLIENT = absolute(Adapter.CLIENT_CLASSES);
+    private static final String CLASS_PATH = "." + File.pathSeparator + CLIENT;
 
     private final ConformanceCluster cluster;
     private final Path directory;
@@ -72,7 +72,7 @@ final class GuidePrograms {
 
     private void compileJava() throws IOException {
         var arguments = new ArrayList<>(List.of("--release=17", "-proc:none", "-Xlint:all,-classfile", "-Werror"));
-        arguments.addAll(List.of("-cp", CLASS_PATH, "-d", CLASS_PATH));
+        arguments.addAll(List.of("-cp", CLIENT, "-d", directory.toString()));
         try (var sources = Files.newDirectoryStream(directory, "*.java")) {
             sources.forEach(source -> arguments.add(source.toString()));
         }

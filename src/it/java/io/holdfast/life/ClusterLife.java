@@ -72,13 +72,12 @@ final class ClusterLife implements AutoCloseable {
      * @param actions the actions that will be applied; the nodes connect through relays only if these block a link
      * @param releaseOnly whether all nodes run 0.1.0-M3, as a negative control
      */
-    ClusterLife(Path directory, ApplicationLoader loader, List<Action> actions, boolean releaseOnly)
-            throws IOException, JOSEException {
+    ClusterLife(Path directory, List<Action> actions, boolean releaseOnly) throws IOException, JOSEException {
         hasRelays = actions.stream().anyMatch(action -> action.kind().blocksLink());
         this.directory = directory;
         this.releaseOnly = releaseOnly;
         external = new ExternalSystems(directory);
-        traffic = new Traffic(loader);
+        traffic = new Traffic();
     }
 
     void apply(Action action) throws IOException, JOSEException {

@@ -3,7 +3,6 @@ package io.holdfast.life;
 import io.holdfast.fixture.Lane;
 import io.holdfast.testing.NeedsRedis;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,18 +15,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(900)
 class LifeRegressionsIT {
 
-    private static ApplicationLoader loader;
-
-    @BeforeAll
-    static void compile(@TempDir Path classes) throws Exception {
-        loader = new ApplicationLoader(classes);
-    }
-
     @ParameterizedTest
     @EnumSource
     void guaranteesHoldAfterEveryAction(Regression regression, @TempDir Path directory) throws Exception {
         var actions = Action.parse(regression.actions);
-        try (var life = new ClusterLife(directory, loader, actions, false)) {
+        try (var life = new ClusterLife(directory, actions, false)) {
             for (var action : actions) {
                 System.out.println(regression + ": " + action);
                 life.apply(action);

@@ -6,12 +6,10 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.holdfast.testing.NeedsRedis;
 import io.holdfast.testing.Seeds;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,13 +28,6 @@ class LifeTrial {
 
     @TempDir
     private Path directory;
-
-    private ApplicationLoader loader;
-
-    @BeforeEach
-    void compile() throws IOException, ClassNotFoundException {
-        loader = new ApplicationLoader(Files.createDirectory(directory.resolve("classes")));
-    }
 
     @TestFactory
     Stream<DynamicTest> guaranteesHoldAfterEveryAction() {
@@ -84,7 +75,7 @@ class LifeTrial {
 
     private void run(String name, List<Action> actions) {
         int begun = 0;
-        try (var life = new ClusterLife(Files.createTempDirectory(directory, "life"), loader, actions, RELEASE_ONLY)) {
+        try (var life = new ClusterLife(Files.createTempDirectory(directory, "life"), actions, RELEASE_ONLY)) {
             for (var action : actions) {
                 report("%s, %d of %d: %s".formatted(name, ++begun, actions.size(), action));
                 life.apply(action);

@@ -34,23 +34,19 @@ final class Traffic implements AutoCloseable {
 
     private final Application.Audits audits =
             new Application.Audits(new GrantAudit(), new QueueAudit(), new History<>(), new AtomicLong());
-    private final ApplicationLoader loader;
+
     private final List<Application> applications = new ArrayList<>();
     private final List<Worker> workers = new ArrayList<>();
     private final Queue<Exception> unexpected = new ConcurrentLinkedQueue<>();
     private volatile boolean paused;
     private volatile boolean closed;
 
-    Traffic(ApplicationLoader loader) {
-        this.loader = loader;
-    }
-
     /** Restarts the applications with these addresses. */
     void connect(List<String> urls, SSLContext trust, Supplier<String> key, Supplier<String> token) {
         close();
         closed = false;
-        var producer = loader.connect(new Application.Connection(0, urls, trust, key), audits);
-        var consumer = loader.connect(new Application.Connection(1, urls, trust, token), audits);
+        var producer = new JavaApplication(new Application.Connection(0, urls, trust, key), audits);
+        var consumer = new JavaApplication(new Application.Connection(1, urls, trust, token), audits);
         applications.addAll(List.of(producer, consumer));
         workers.add(new Worker("lock", List.of(Deployment.COORDINATION), false, producer::useLock));
         workers.add(new Worker("lock", List.of(Deployment.COORDINATION), true, consumer::useLock));

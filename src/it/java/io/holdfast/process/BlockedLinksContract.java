@@ -20,11 +20,10 @@ import io.holdfast.harness.LinkPattern;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply.Answered;
 import io.holdfast.testing.SpeedBound;
-import io.holdfast.workload.LockHolder;
+import io.holdfast.workload.JavaLockHolder;
 import io.holdfast.workload.ServiceProbe;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +39,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -76,7 +74,7 @@ abstract class BlockedLinksContract {
     private ServiceProbe probe;
     private ServiceProbe quickProbe;
     private HttpApi http;
-    private LockHolder holder;
+    private JavaLockHolder holder;
 
     /** Nodes 1, 2 and 3 of the patterns. Node 3 loses its links, so the leader of the coordination group takes that part. */
     private List<String> nodes;
@@ -87,7 +85,7 @@ abstract class BlockedLinksContract {
     abstract Firewall createFirewall(ProcessCluster cluster) throws IOException;
 
     @BeforeAll
-    void startClusterAndClient(@TempDir Path classes) throws IOException, ReflectiveOperationException {
+    void startClusterAndClient() throws IOException, InterruptedException {
         var plan = ClusterPlan.of("blocked-links", 3).with("holdfast.data-groups", ServiceProbe.DATA_GROUPS);
         var cluster = ARTIFACTS.of(createCluster(plan));
         firewall = createFirewall(cluster);
@@ -98,7 +96,7 @@ abstract class BlockedLinksContract {
         nodes.forEach(firewall::start);
         Await.until(
                 START_TIMEOUT, "the queues and the cache", () -> probe.createResources("n1"), Boolean::booleanValue);
-        holder = LockHolder.start(classes, urls().toList(), SESSION_TTL);
+        holder = new JavaLockHolder(urls().toList(), SESSION_TTL);
     }
 
     @AfterAll
@@ -229,7 +227,7 @@ abstract class BlockedLinksContract {
     private void assertLockIsHeld() {
         Await.until(TIMEOUT, "the client to be served", holder::reachesCluster, Boolean::booleanValue);
         assertThat(holder.isHeld()).as("the client holds its lock").isTrue();
-        assertThat(read("/locks/" + LockHolder.LOCK).path("holders").findValues("token"))
+        assertThat(read("/locks/" + JavaLockHolder.LOCK).path("holders").findValues("token"))
                 .extracting(JsonNode::asLong)
                 .containsExactly(holder.token());
     }
