@@ -9,6 +9,7 @@ import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply;
 import io.holdfast.testing.Authority;
+import io.holdfast.workload.RequestSender;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
@@ -155,22 +155,14 @@ final class ConformanceCluster implements AutoCloseable {
     /** Sends a request as the administrator, until a node gives a definite response. */
     Reply.Answered send(String method, String path, Map<String, ?> body) {
         var key = UUID.randomUUID().toString();
-        var attempts = new AtomicInteger();
         var target = "/api/v1/" + path;
-        return (Reply.Answered) Await.until(
-                START_TIMEOUT,
-                method + " " + path,
-                () -> {
-                    var node = members.get(attempts.getAndIncrement() % members.size());
-                    return switch (method) {
-                        case "GET" -> api.get(node, target);
-                        case "PUT" -> api.put(node, target, body, key);
-                        case "POST" -> api.post(node, target, body, key);
-                        case "DELETE" -> api.delete(node, target, key);
-                        default -> throw new IllegalArgumentException("unsupported method " + method);
-                    };
-                },
-                Reply.Answered.class::isInstance);
+        return new RequestSender(members, 0).require(START_TIMEOUT, method + " " + path, node -> switch (method) {
+            case "GET" -> api.get(node, target);
+            case "PUT" -> api.put(node, target, body, key);
+            case "POST" -> api.post(node, target, body, key);
+            case "DELETE" -> api.delete(node, target, key);
+            default -> throw new IllegalArgumentException("unsupported method " + method);
+        });
     }
 
     @Override

@@ -2,13 +2,13 @@ package io.holdfast.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Reply.Answered;
+import io.holdfast.workload.RequestSender;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 
 /** Retries each request on the nodes of a cluster until it gets a response, and asserts that it succeeded. */
@@ -28,22 +28,22 @@ public final class RetryingClient implements AutoCloseable {
     }
 
     public JsonNode get(String node, String path) {
-        return success(path, () -> http.get(node, "/api/v1" + path));
+        return success(node, path, _ -> http.get(node, "/api/v1" + path));
     }
 
     public JsonNode put(String node, String path, Map<String, ?> body) {
         var key = UUID.randomUUID().toString();
-        return success(path, () -> http.put(node, "/api/v1" + path, body, key));
+        return success(node, path, _ -> http.put(node, "/api/v1" + path, body, key));
     }
 
     public JsonNode post(String node, String path, Map<String, ?> body) {
         var key = UUID.randomUUID().toString();
-        return success(path, () -> http.post(node, "/api/v1" + path, body, key));
+        return success(node, path, _ -> http.post(node, "/api/v1" + path, body, key));
     }
 
     public JsonNode delete(String node, String path) {
         var key = UUID.randomUUID().toString();
-        return success(path, () -> http.delete(node, "/api/v1" + path, key));
+        return success(node, path, _ -> http.delete(node, "/api/v1" + path, key));
     }
 
     /** The verification verdicts for all replicas, as reported by this node. */
@@ -65,8 +65,8 @@ public final class RetryingClient implements AutoCloseable {
                 all -> Set.copyOf(all).equals(Set.of("MATCHING")));
     }
 
-    private static JsonNode success(String path, Supplier<Reply> attempt) {
-        var answered = (Answered) Await.until(TIMEOUT, path + " to be answered", attempt, Answered.class::isInstance);
+    private static JsonNode success(String node, String path, Function<String, Reply> attempt) {
+        var answered = new RequestSender(List.of(node), 0).require(TIMEOUT, path, attempt);
         assertThat(answered.status()).as("%s: %s", path, answered).isBetween(200, 299);
         return answered.body();
     }

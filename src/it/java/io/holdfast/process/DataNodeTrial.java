@@ -11,7 +11,7 @@ import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply;
 import io.holdfast.harness.Reply.Answered;
 import io.holdfast.harness.RoleCluster;
-import io.holdfast.workload.MixedClients;
+import io.holdfast.workload.MixedLoad;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +91,7 @@ class DataNodeTrial {
         var processes = artifacts.of(ProcessCluster.open(RoleCluster.plan("rebalance", 3)));
         var active = new CopyOnWriteArrayList<>(processes.names());
         try (var cluster = new RoleCluster(processes, ClientAccess.OPEN);
-                var clients = new MixedClients(cluster.http(), "mixed", () -> List.copyOf(active)).start(1, 1, 2)) {
+                var clients = MixedLoad.withBacklog(() -> active, cluster.http(), "mixed", 5)) {
             cluster.put("n1", "/queues/ordered", Map.of("shards", 3));
             var sender = new FutureTask<>(() -> sendInOrder(cluster, active));
             Thread.ofVirtual().start(sender);
@@ -101,19 +101,19 @@ class DataNodeTrial {
             } finally {
                 stopping = true;
             }
-            var gaps = clients.gaps(start, System.nanoTime());
+            var gap = clients.longestGap(start, System.nanoTime()).length();
             var sent = sender.get();
 
-            assertThat(clients.audit()).isEmpty();
+            clients.conclude();
             assertThat(receiveAll(cluster)).isEqualTo(sent);
             System.out.printf(
-                    "%d ordered messages and %d other operations, longest gaps %s%n",
-                    sent.values().stream().mapToInt(List::size).sum(), clients.count(), gaps);
+                    "%d ordered messages and %d other operations, longest gap %s%n",
+                    sent.values().stream().mapToInt(List::size).sum(), clients.writes(), gap);
         }
     }
 
     private static void changeNodes(
-            ProcessCluster processes, RoleCluster cluster, List<String> active, MixedClients clients) {
+            ProcessCluster processes, RoleCluster cluster, List<String> active, MixedLoad clients) {
         clients.awaitService();
         var added = List.of("d1", "d2");
         added.forEach(node -> cluster.join(node, "data"));

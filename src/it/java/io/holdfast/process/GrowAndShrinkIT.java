@@ -13,7 +13,7 @@ import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply.Answered;
-import io.holdfast.workload.MixedClients;
+import io.holdfast.workload.MixedLoad;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -64,7 +64,7 @@ class GrowAndShrinkIT {
         cluster = failureArtifacts.of(ProcessCluster.open(plan("grow-and-shrink")));
         try (var api = new HttpApi(cluster::url, Duration.ofSeconds(5))) {
             http = api;
-            try (var clients = new MixedClients(http, "grow", () -> active).start(6, 5, 5)) {
+            try (var clients = MixedLoad.withBacklog(() -> active, http, "grow", 16)) {
                 clients.awaitService();
                 long begun = System.nanoTime();
                 join("n4");
@@ -78,10 +78,10 @@ class GrowAndShrinkIT {
                 var leader = cluster.awaitLeader();
                 remove(leader);
                 clients.awaitService();
-                var gaps = clients.gaps(begun, System.nanoTime());
+                var gap = clients.longestGap(begun, System.nanoTime()).length();
                 System.out.printf(
-                        "3 to 5 to 3 nodes in %d ms with %d requests done, longest gaps %s%n",
-                        (System.nanoTime() - begun) / 1_000_000, clients.count(), gaps);
+                        "3 to 5 to 3 nodes in %d ms with %d requests done, longest gap %s%n",
+                        (System.nanoTime() - begun) / 1_000_000, clients.writes(), gap);
 
                 killTheNewcomer("n4");
                 new DiagnosisProbe(http, "n4").awaitGone(NODE_NOT_MEMBER);
@@ -90,8 +90,8 @@ class GrowAndShrinkIT {
                 awaitEven();
                 clients.awaitService();
 
-                assertThat(clients.audit()).isEmpty();
-                assertThat(gaps.values()).allSatisfy(gap -> assertThat(gap).isLessThan(GAP_MAX));
+                clients.conclude();
+                assertThat(gap).isLessThan(GAP_MAX);
             }
         }
     }
@@ -103,7 +103,7 @@ class GrowAndShrinkIT {
         cluster = failureArtifacts.of(ProcessCluster.open(plan("wipe-and-leave")));
         try (var api = new HttpApi(cluster::url, Duration.ofSeconds(5))) {
             http = api;
-            try (var clients = new MixedClients(http, "wipe", () -> active).start(2, 2, 2)) {
+            try (var clients = MixedLoad.withBacklog(() -> active, http, "wipe", 6)) {
                 clients.awaitService();
                 for (int cycle = 0; cycle < CYCLES; cycle++) {
                     var victim = cluster.namesWithout(cluster.awaitLeader()).get(cycle % 2);
@@ -129,7 +129,7 @@ class GrowAndShrinkIT {
                 awaitEven();
                 clients.awaitService();
 
-                assertThat(clients.audit()).isEmpty();
+                clients.conclude();
             }
         }
     }
@@ -141,7 +141,7 @@ class GrowAndShrinkIT {
         cluster = failureArtifacts.of(ProcessCluster.open(plan("killed-in-a-move")));
         try (var api = new HttpApi(cluster::url, Duration.ofSeconds(5))) {
             http = api;
-            try (var clients = new MixedClients(http, "move", () -> active).start(3, 5, 5)) {
+            try (var clients = MixedLoad.withBacklog(() -> active, http, "move", 13)) {
                 clients.awaitService();
                 cluster.join("n4");
                 var destination = awaitMove().destination();
@@ -163,7 +163,7 @@ class GrowAndShrinkIT {
                 awaitEven();
                 clients.awaitService();
 
-                assertThat(clients.audit()).isEmpty();
+                clients.conclude();
             }
         }
     }
@@ -217,7 +217,7 @@ class GrowAndShrinkIT {
         join(node);
     }
 
-    private void killTheLeaderWhileJoining(String node, MixedClients clients) {
+    private void killTheLeaderWhileJoining(String node, MixedLoad clients) {
         startJoining(node);
         var leader = cluster.awaitLeader();
         active.remove(leader);

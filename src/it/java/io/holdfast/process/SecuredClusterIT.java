@@ -12,7 +12,7 @@ import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply;
 import io.holdfast.harness.Reply.Answered;
 import io.holdfast.testing.Authority;
-import io.holdfast.workload.MixedClients;
+import io.holdfast.workload.MixedLoad;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
@@ -50,8 +51,10 @@ class SecuredClusterIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
-    /** The total number of client operations before the fault, and again after it. */
-    private static final int DONE = 60;
+    /** The total number of writes before the fault, and again after it. */
+    private static final int DONE = 80;
+
+    private static final Duration LOAD_TIMEOUT = Duration.ofMinutes(2);
 
     @RegisterExtension
     static final FailureArtifacts ARTIFACTS = new FailureArtifacts();
@@ -65,6 +68,7 @@ class SecuredClusterIT {
     private static HttpApi strangers;
     private static HttpApi readers;
     private static HttpApi writers;
+    private static String writerKey;
     private static String writersKeyId = "";
 
     @BeforeAll
@@ -77,7 +81,8 @@ class SecuredClusterIT {
             readers = as(create(first, "auditor", "reader").path("token").asString());
             var key = create(first, "billing", "writer");
             writersKeyId = key.path("key").asString();
-            writers = as(key.path("token").asString());
+            writerKey = key.path("token").asString();
+            writers = as(writerKey);
         }
     }
 
@@ -240,19 +245,21 @@ class SecuredClusterIT {
 
     @Test
     void securedClusterStaysAvailableWhenTheLeaderIsKilled() {
-        try (var clients = new MixedClients(writers, "secured", () -> NODES).start(2, 2, 2)) {
-            clients.awaitOperations(DONE, NODES);
+        var active = new CopyOnWriteArrayList<>(NODES);
+        try (var clients = MixedLoad.withBacklog(() -> active, as(writerKey), "secured", 6)) {
+            clients.awaitWritesThroughAllNodes(DONE, LOAD_TIMEOUT);
             var old = cluster.awaitLeader();
 
             cluster.kill(old);
 
             cluster.awaitLeaderOtherThan(old);
-            clients.awaitOperations(
-                    DONE, NODES.stream().filter(node -> !node.equals(old)).toList());
+            active.remove(old);
+            clients.awaitWritesThroughAllNodes(DONE, LOAD_TIMEOUT);
             cluster.start(old);
             cluster.awaitReady(old);
-            clients.awaitOperations(DONE, NODES);
-            assertThat(clients.audit()).isEmpty();
+            active.add(old);
+            clients.awaitWritesThroughAllNodes(DONE, LOAD_TIMEOUT);
+            clients.conclude();
         }
     }
 

@@ -137,7 +137,7 @@ class TopicFailoverIT {
     /** Retries under one idempotency key, starting at a random node. */
     private JsonNode call(BiFunction<String, String, Reply> attempt) {
         var key = UUID.randomUUID().toString();
-        var answer = new RequestSender(cluster.names(), key.charAt(0), phases)
+        var answer = new RequestSender(cluster::names, key.charAt(0), phases)
                 .decided(TIMEOUT, node -> attempt.apply(node, key))
                 .orElseThrow();
         assertThat(answer.status()).as("%s", answer.body()).isBetween(200, 201);

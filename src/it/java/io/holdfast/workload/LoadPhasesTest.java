@@ -18,7 +18,7 @@ class LoadPhasesTest {
 
     private Runnable client = () -> {};
     private final LoadPhases phases = new LoadPhases(() -> client.run());
-    private final RequestSender sender = new RequestSender(NODES, 0, phases);
+    private final RequestSender sender = new RequestSender(() -> NODES, 0, phases);
     private final List<String> responders = new ArrayList<>();
 
     @Test

@@ -16,14 +16,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -43,8 +42,11 @@ public final class MixedLoad implements AutoCloseable {
     private static final Duration VISIBILITY = Duration.ofSeconds(10);
     private static final int BATCH = 3;
     private static final int REQUESTS_PER_TURN = 7;
+    private static final int OPERATIONS_PER_BACKLOG_TURN = 3;
+    private static final int DRAIN_BATCH = 100;
 
-    private final List<String> nodes;
+    private final Supplier<List<String>> nodes;
+    private final boolean keepsBacklog;
     private final HttpApi http;
     private final String queue;
     private final String cache;
@@ -65,8 +67,23 @@ public final class MixedLoad implements AutoCloseable {
      * @param nodes the nodes to use; each client begins with a different one
      */
     public MixedLoad(List<String> nodes, Function<String, URI> urlOf, String name, int clients) {
-        this.nodes = List.copyOf(nodes);
-        this.http = new HttpApi(urlOf, REQUEST_TIMEOUT);
+        this(() -> nodes, new HttpApi(urlOf, REQUEST_TIMEOUT), name, clients, false);
+    }
+
+    /**
+     * Starts throttled clients whose messages stay in the queue until {@link #conclude}.
+     *
+     * @param nodes supplies the nodes that are currently available
+     * @param http is closed with this load
+     */
+    public static MixedLoad withBacklog(Supplier<List<String>> nodes, HttpApi http, String name, int clients) {
+        return new MixedLoad(nodes, http, name, clients, true);
+    }
+
+    private MixedLoad(Supplier<List<String>> nodes, HttpApi http, String name, int clients, boolean keepsBacklog) {
+        this.nodes = nodes;
+        this.http = http;
+        this.keepsBacklog = keepsBacklog;
         this.queue = "/api/v1/queues/" + name;
         this.cache = "/api/v1/caches/" + name;
         var owner = new Client(name + "-owner", 0);
@@ -118,7 +135,12 @@ public final class MixedLoad implements AutoCloseable {
 
     /** Also requires successful requests through every node. There must be at least as many clients as nodes. */
     public void awaitWritesThroughAllNodes(int more, Duration limit) {
-        phases.await(more, nodes, limit);
+        phases.await(more, nodes.get(), limit);
+    }
+
+    /** Waits for new writes through every available node. */
+    public void awaitService() {
+        awaitWritesThroughAllNodes(clients.size(), DECISION_TIMEOUT);
     }
 
     /** Waits for all clients to stop; fails if acknowledged data is missing or unexpected data is present. */
@@ -129,12 +151,15 @@ public final class MixedLoad implements AutoCloseable {
                 STOP_TIMEOUT,
                 "all messages to be settled",
                 () -> {
-                    last.receive();
+                    int received;
+                    do {
+                        received = last.receive(DRAIN_BATCH);
+                    } while (received == DRAIN_BATCH && findings.isEmpty());
                     return audit.outstanding();
                 },
                 left -> left == 0);
         for (var client : clients) {
-            nodes.forEach(client::lookAt);
+            nodes.get().forEach(client::lookAt);
         }
         findings.addAll(audit.findings());
         assertThat(findings).isEmpty();
@@ -174,7 +199,7 @@ public final class MixedLoad implements AutoCloseable {
         private Client(String name, int number) {
             this.name = name;
             this.requestSender = new RequestSender(nodes, number, phases);
-            this.session = RequestRetry.opened(new LocksApi(http), nodes, name, SESSION_TTL);
+            this.session = RequestRetry.opened(new LocksApi(http), List.copyOf(nodes.get()), name, SESSION_TTL);
         }
 
         @Override
@@ -182,10 +207,15 @@ public final class MixedLoad implements AutoCloseable {
             try {
                 while (!stopping && findings.isEmpty()) {
                     lock();
-                    send();
-                    receive();
                     store();
-                    throttle.rest(clients.size(), REQUESTS_PER_TURN);
+                    if (keepsBacklog) {
+                        send(1, null);
+                        LoadThrottle.restAlways(clients.size(), OPERATIONS_PER_BACKLOG_TURN);
+                    } else {
+                        send(BATCH, name);
+                        receive(2 * BATCH);
+                        throttle.rest(clients.size(), REQUESTS_PER_TURN);
+                    }
                 }
             } catch (RuntimeException | AssertionError e) {
                 findings.add(name + " gave up: " + e);
@@ -202,26 +232,28 @@ public final class MixedLoad implements AutoCloseable {
             post(lock + "/release", Map.of("session", session, "owner", name, "token", Long.toString(token)));
         }
 
-        private void send() {
+        private void send(int count, @Nullable String group) {
             var batch = new ArrayList<QueueAudit.Message>();
-            for (int i = 0; i < BATCH; i++) {
-                batch.add(audit.sending(name + "-" + sent, name, sent));
+            for (int i = 0; i < count; i++) {
+                batch.add(audit.sending(name + "-" + sent, group, sent));
                 sent++;
             }
             var drafts = batch.stream()
-                    .map(message -> Map.of("body", message.toString(), "group", name))
+                    .map(message -> group == null
+                            ? Map.of("body", message.toString())
+                            : Map.of("body", message.toString(), "group", group))
                     .toList();
             var taken =
                     post(queue + "/messages/batch", Map.of("messages", drafts)).path("messages");
-            for (int i = 0; i < BATCH; i++) {
+            for (int i = 0; i < count; i++) {
                 expect(taken.path(i).path("status").asInt() == 201, "not taken: " + taken);
             }
             batch.forEach(QueueAudit.Message::acknowledged);
         }
 
-        private void receive() {
+        private int receive(int max) {
             long from = System.nanoTime();
-            var messages = post(queue + "/receive", Map.of("max", 2 * BATCH)).path("messages");
+            var messages = post(queue + "/receive", Map.of("max", max)).path("messages");
             var times = new QueueAudit.Times(from, System.nanoTime(), VISIBILITY.toNanos());
             var got = new ArrayList<QueueAudit.Delivery>();
             var receipts = new ArrayList<String>();
@@ -238,7 +270,7 @@ public final class MixedLoad implements AutoCloseable {
                 }
             }
             if (got.isEmpty()) {
-                return;
+                return 0;
             }
             got.forEach(delivery -> delivery.settling(System.nanoTime()));
             var outcomes = post(queue + "/settle", Map.of("acks", receipts)).path("outcomes");
@@ -251,6 +283,7 @@ public final class MixedLoad implements AutoCloseable {
                     expect(outcome.equals("stale"), "settled: " + outcomes);
                 }
             }
+            return got.size();
         }
 
         private void store() {
@@ -297,14 +330,7 @@ public final class MixedLoad implements AutoCloseable {
         }
 
         private Answered decided(String what, Function<String, Reply> attempt) {
-            var last = new AtomicReference<@Nullable Reply>();
-            Optional<Answered> answered = requestSender.decided(DECISION_TIMEOUT, node -> {
-                var reply = counted(attempt.apply(node));
-                last.set(reply);
-                return reply;
-            });
-            return answered.orElseThrow(() ->
-                    new AssertionError(what + " was not answered for " + DECISION_TIMEOUT + ", but " + last.get()));
+            return requestSender.require(DECISION_TIMEOUT, what, node -> counted(attempt.apply(node)));
         }
 
         private Reply counted(Reply reply) {

@@ -144,7 +144,7 @@ public final class QueueWorkload implements Workload {
         private Producer(ClientPool pool, String run, int number, SplittableRandom random) {
             this.http = pool.http();
             this.name = run + "-p" + number;
-            this.requestSender = new RequestSender(cluster.names(), number, pool.phases());
+            this.requestSender = new RequestSender(cluster::names, number, pool.phases());
             this.random = random;
         }
 
@@ -218,7 +218,7 @@ public final class QueueWorkload implements Workload {
         private Consumer(ClientPool pool, String run, int number, SplittableRandom random) {
             this.http = pool.http();
             this.name = run + "-c" + number;
-            this.requestSender = new RequestSender(cluster.names(), number, pool.phases());
+            this.requestSender = new RequestSender(cluster::names, number, pool.phases());
             this.random = random;
         }
 

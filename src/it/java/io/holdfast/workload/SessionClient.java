@@ -33,7 +33,7 @@ final class SessionClient {
     SessionClient(HttpApi http, List<String> nodes, String name, int number, LoadPhases phases) {
         this.http = http;
         this.nodes = List.copyOf(nodes);
-        this.requestSender = new RequestSender(nodes, number, phases);
+        this.requestSender = new RequestSender(() -> nodes, number, phases);
         this.name = name;
         this.session = opened();
     }
