@@ -120,10 +120,12 @@ finish_job() { # job
 }
 
 run_selected_jobs() {
-  local job next_sample=0
+  local job silent next_sample=0
+  # Unlike sleep, a read that times out needs no process.
+  exec {silent}<> <(:)
   start_ready_jobs
   while [ ${#session[@]} -gt 0 ]; do
-    sleep 0.25
+    read -r -t 0.25 -u "$silent" || true
     if [ "$SECONDS" -ge "$next_sample" ]; then
       record_node_processes
       next_sample=$((SECONDS + 2))

@@ -79,8 +79,14 @@ class GeneratedClientsIT {
                 "--additional-properties=useSingleRequestParameter=true,useJakartaEe=true,openApiNullable=false,"
                         + "invokerPackage=client,apiPackage=client.api,modelPackage=client.model");
         var libraries = libraries();
-        var compile = new ArrayList<>(
-                List.of(tool("javac"), "-J-XX:TieredStopAtLevel=1", "-nowarn", "-proc:none", "-d", "classes"));
+        var compile = new ArrayList<>(List.of(
+                tool("javac"),
+                "-J-XX:TieredStopAtLevel=1",
+                "-J-XX:+UseSerialGC",
+                "-nowarn",
+                "-proc:none",
+                "-d",
+                "classes"));
         compile.addAll(List.of(
                 "-cp",
                 libraries,
@@ -135,12 +141,13 @@ class GeneratedClientsIT {
         var manual = Files.readString(Path.of("docs/reference/http.md"));
         int start = manual.indexOf("-jar openapi-generator-cli.jar");
         var arguments = manual.substring(start, manual.indexOf("```", start));
-        run(home, List.of("sh", "-c", "\"$0\" -XX:TieredStopAtLevel=1 " + arguments, tool("java")));
+        run(home, List.of("sh", "-c", "\"$0\" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC " + arguments, tool("java")));
 
         FileSystemUtils.copyRecursively(Path.of("src/test/resources/go-client"), home);
         FileSystemUtils.copyRecursively(VALIDATOR, home.resolve("validator"));
         Files.writeString(home.resolve("validator/go.mod"), "module gopkg.in/validator.v2");
 
+        run(home, List.of("go", "vet", "."));
         assertThat(run(home, List.of("go", "run", ".", follower()))).endsWith("HELD 1\n");
         new Http(SharedCluster.launcher().httpPort(1))
                 .delete("/api/v1/queues/generated%2Fgo", "Holdfast-Routing", "forward");
@@ -153,7 +160,7 @@ class GeneratedClientsIT {
     }
 
     private static void generate(Path home, String language, String... options) throws Exception {
-        var command = new ArrayList<>(List.of(tool("java"), "-XX:TieredStopAtLevel=1", "-jar"));
+        var command = new ArrayList<>(List.of(tool("java"), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-jar"));
         command.addAll(List.of(GENERATOR.toAbsolutePath().toString(), "generate", "-g", language, "-i", document()));
         command.addAll(List.of("-o", "generated", "--global-property", PARTS));
         command.addAll(List.of(options));

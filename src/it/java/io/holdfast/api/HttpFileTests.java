@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +48,13 @@ final class HttpFileTests {
     }
 
     List<DynamicContainer> of(Path folder) throws IOException {
+        return of(folder, _ -> true);
+    }
+
+    List<DynamicContainer> of(Path folder, Predicate<Path> isWanted) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
             return files.filter(path -> path.toString().endsWith(".http"))
+                    .filter(isWanted)
                     .sorted()
                     .map(this::container)
                     .toList();

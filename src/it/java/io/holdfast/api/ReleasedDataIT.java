@@ -11,6 +11,7 @@ import io.holdfast.fixture.Launcher;
 import io.holdfast.harness.PackagedJar;
 import io.holdfast.harness.WallClocks;
 import io.holdfast.testing.Ports;
+import io.holdfast.workload.LoadThrottle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,15 +53,23 @@ class ReleasedDataIT {
     /** The first release also tests that its own launcher starts the current jar. */
     static Stream<Arguments> archives() {
         var first = ReleasedVersion.COMMITS.getFirst();
-        return ReleasedVersion.COMMITS.stream()
-                .flatMap(commit -> Stream.of(
-                        Arguments.of("release-" + commit + ".tar.gz", commit.equals(first) ? "released" : "today's"),
-                        Arguments.of("release-" + commit + "-killed.tar.gz", "today's")));
+        return ReleasedVersion.COMMITS.stream().flatMap(commit -> {
+            var stopped = Arguments.of("release-" + commit + ".tar.gz", commit.equals(first) ? "released" : "today's");
+            var killed = Arguments.of("release-" + commit + "-killed.tar.gz", "today's");
+            return isSelected(commit, first) ? Stream.of(stopped, killed) : Stream.of(killed);
+        });
     }
 
     /** The first release had no backups. */
     static Stream<String> releasesWithBackups() {
-        return ReleasedVersion.COMMITS.stream().skip(1);
+        return ReleasedVersion.COMMITS.stream()
+                .skip(1)
+                .filter(commit -> isSelected(commit, ReleasedVersion.COMMITS.get(1)));
+    }
+
+    /** Of the releases between the oldest and the latest, only {@code prove} opens more than the killed archive. */
+    private static boolean isSelected(String commit, String oldest) {
+        return LoadThrottle.THOROUGH || commit.equals(oldest) || commit.equals(ReleasedVersion.LATEST);
     }
 
     @ParameterizedTest
@@ -143,9 +152,7 @@ class ReleasedDataIT {
                 ? Path.of(System.getProperty("holdfast.jar", "target/holdfast.jar"))
                         .toAbsolutePath()
                 : packaged.path();
-        var options = packaged == null
-                ? "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx384m"
-                : String.join(" ", packaged.jvmOptions());
+        var options = String.join(" ", packaged == null ? PackagedJar.JVM_OPTIONS : packaged.jvmOptions());
         var output = work.resolve("output.txt");
 
         var command = new ProcessBuilder(check.toString(), jar.toString(), data.toString(), expected.toString())

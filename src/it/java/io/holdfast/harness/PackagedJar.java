@@ -71,6 +71,14 @@ public record PackagedJar(Path path, List<String> jvmOptions) {
         }
     }
 
+    /** Unpacks a released jar whose few starts would not repay the training. Its bytecode is not verified again. */
+    public static PackagedJar untrained(Path file, Path directory) throws IOException {
+        unpack(file, directory);
+        return new PackagedJar(
+                directory.resolve(file.getFileName()),
+                with(JVM_OPTIONS, "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
+    }
+
     public PackagedJar withOption(String option) {
         return new PackagedJar(path, with(jvmOptions, option));
     }

@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Leases, timeouts, schedules and histories do not depend on the wall clock of any node. */
 @Timeout(600)
-@Tag(Lane.NETWORK)
+@Tag(Lane.FAULTS)
 class ClockJumpIT {
 
     @RegisterExtension

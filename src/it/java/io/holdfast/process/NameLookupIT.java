@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests failovers among nodes that address each other by host name. Uses the default election timeouts. */
 @Timeout(600)
-@Tag(Lane.NETWORK)
+@Tag(Lane.FAULTS)
 class NameLookupIT {
 
     private static final SpeedBound FAILOVER = new SpeedBound("failover without name lookups", Duration.ofSeconds(3));

@@ -38,7 +38,7 @@ import tools.jackson.databind.JsonNode;
  * Uses the default election timeouts. With {@code -Dholdfast.thorough=true} the snapshot size is 30 MB.
  */
 @Timeout(600)
-@Tag(Lane.NETWORK)
+@Tag(Lane.FAULTS)
 class NetworkFaultsIT {
 
     private static final int SNAPSHOT_MEGABYTES = Boolean.getBoolean("holdfast.thorough") ? 30 : 4;

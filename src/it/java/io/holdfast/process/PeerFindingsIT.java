@@ -34,7 +34,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The findings about running nodes that do not keep up with the others. Five voters can spare two. */
 @Timeout(900)
-@Tag(Lane.NETWORK)
+@Tag(Lane.FAULTS)
 class PeerFindingsIT {
 
     private static final Pattern ADVISED_SETTING = Pattern.compile("(holdfast\\.cluster\\.\\w+)=(\\S*\\w)");

@@ -21,6 +21,7 @@ import io.holdfast.harness.ServiceGap;
 import io.holdfast.harness.Stalls;
 import io.holdfast.testing.SpeedBound;
 import io.holdfast.workload.MixedLoad;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -60,12 +62,13 @@ class RollingUpgradeIT {
 
     @Test
     @FindingScenario(UPGRADE_UNFINISHED)
-    void nothingIsLostOrRefusedAndTheReplicasMatchAfterEachStep() {
+    void nothingIsLostOrRefusedAndTheReplicasMatchAfterEachStep(@TempDir Path directory) throws IOException {
         assumeTrue(
                 Files.exists(RELEASED_JAR) || "required".equals(System.getProperty("holdfast.upgrade")),
                 "run prove/build-release first");
         var upgraded = PackagedJar.prepared();
-        var plan = new ClusterPlan("upgrade", 3, RELEASED_JAR, PackagedJar.JVM_OPTIONS, Map.of())
+        var released = PackagedJar.untrained(RELEASED_JAR, directory);
+        var plan = new ClusterPlan("upgrade", 3, released.path(), released.jvmOptions(), Map.of())
                 .withShortLog()
                 .with("holdfast.data-groups", 2);
         var cluster = ARTIFACTS.of(ProcessCluster.open(plan));

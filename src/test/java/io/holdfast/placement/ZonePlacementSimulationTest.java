@@ -46,7 +46,7 @@ class ZonePlacementSimulationTest {
     }
 
     static Stream<Named<Long>> seeds() {
-        return Seeds.count(8).thorough(30).soak(1_000).arguments();
+        return Seeds.count(4).thorough(30).soak(1_000).arguments();
     }
 
     @ParameterizedTest

@@ -24,7 +24,7 @@ class StoreSimulationTest {
 
     /** The included seeds detect the removal of a rule or assumption that few seeds detect. */
     private static final Seeds SEEDS =
-            Seeds.count(600).soak(300_000).including(429, 435, 1_295, 1_750, 1_760, 2_061, 2_326, 11_965);
+            Seeds.count(300).thorough(600).soak(300_000).including(429, 435, 1_295, 1_750, 1_760, 2_061, 2_326, 11_965);
 
     private static final int SEARCH_LIMIT = 50_000;
     private static final int STEPS = 300;

@@ -22,11 +22,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CacheSimulationTest {
 
     /** The included seeds detect the removal of a rule that few seeds detect. */
-    private static final Seeds SEEDS =
-            Seeds.count(1_000).soak(100_000).including(101, 118, 125, 159, 220, 249, 280, 468, 594, 1_606);
+    private static final Seeds SEEDS = Seeds.count(300)
+            .thorough(1_000)
+            .soak(100_000)
+            .including(101, 118, 125, 159, 220, 249, 280, 468, 594, 1_606);
 
     private static final Seeds CLIENT_SEEDS =
-            Seeds.count(1_000).soak(100_000).including(74, 124, 156, 169, 207, 247, 1_238);
+            Seeds.count(300).thorough(1_000).soak(100_000).including(74, 124, 156, 169, 207, 247, 1_238);
     private static final int STEPS = 600;
     private static final int SEARCH_LIMIT = 10_000;
 

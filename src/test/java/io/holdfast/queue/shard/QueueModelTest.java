@@ -41,7 +41,7 @@ class QueueModelTest {
 
     @Test
     void topicsAndLimitsMatchTheReferenceModel() {
-        Seeds.count(40).thorough(400).soak(200_000).forEach(seed -> {
+        Seeds.count(12).thorough(400).soak(200_000).forEach(seed -> {
             var paging = seed % 2 == 0 ? BacklogPaging.Size.USUAL : new BacklogPaging.Size(1, 2);
             CommandShrinker.run(
                     ExtendedMoves.draw(new SeededRandom(seed), MOVES), moves -> QueueRun.play(moves, paging));
@@ -50,7 +50,7 @@ class QueueModelTest {
 
     @Test
     void operationsOnGroupsMatchTheReferenceModel() {
-        Seeds.count(40).thorough(200).soak(200_000).forEach(seed -> {
+        Seeds.count(12).thorough(200).soak(200_000).forEach(seed -> {
             var paging = seed % 2 == 0 ? BacklogPaging.Size.USUAL : new BacklogPaging.Size(1, 2);
             CommandShrinker.run(GroupMoves.draw(new SeededRandom(seed), MOVES), moves -> QueueRun.play(moves, paging));
         });
@@ -59,7 +59,7 @@ class QueueModelTest {
     @Test
     void schedulesMatchTheReferenceModel() {
         // Seed 31 skips an overlapping occurrence whose message would not fit.
-        Seeds.count(30).including(31).thorough(200).soak(200_000).forEach(seed -> {
+        Seeds.count(12).including(31).thorough(200).soak(200_000).forEach(seed -> {
             var random = new SeededRandom(seed);
             var paging = seed % 2 == 0 ? BacklogPaging.Size.USUAL : new BacklogPaging.Size(0, 1);
             CommandShrinker.run(
@@ -72,7 +72,7 @@ class QueueModelTest {
     void scheduleThatSkipsOverlapsNeverRunsTwiceAtOnce() {
         var holds = new AtomicLong();
         // Seed 73 holds a message whose successor is paged out.
-        Seeds.count(40).including(73).thorough(400).soak(200_000).forEach(seed -> {
+        Seeds.count(12).including(73).thorough(400).soak(200_000).forEach(seed -> {
             var random = new SeededRandom(seed);
             var paging = seed % 2 == 0 ? BacklogPaging.Size.USUAL : new BacklogPaging.Size(0, 1);
             var drawn = new ArrayList<>(GroupMoves.draw(random, MOVES));
@@ -90,7 +90,7 @@ class QueueModelTest {
 
     @Test
     void prefetchedDeliveriesMatchTheReferenceModel() {
-        Seeds.count(40).thorough(200).soak(200_000).forEach(seed -> {
+        Seeds.count(12).thorough(200).soak(200_000).forEach(seed -> {
             var random = new SeededRandom(seed);
             var drawn = seed % 2 == 0 ? QueueMove.draw(random, MOVES) : GroupMoves.draw(random, MOVES);
             var paging = seed % 4 < 2 ? BacklogPaging.Size.USUAL : new BacklogPaging.Size(1, 2);

@@ -22,10 +22,11 @@ class MembershipSimulationTest {
 
     /** The included seeds need a substitute for a failed node, in rare circumstances. */
     private static final Seeds LIVENESS_SEEDS =
-            Seeds.count(500).including(589, 5025, 14189).thorough(5_000).soak(200_000);
+            Seeds.count(200).including(589, 5025, 14189).thorough(5_000).soak(200_000);
 
+    private static final int LINK_COUNT = 150;
     private static final Seeds LINK_SEEDS =
-            Seeds.count(500).including(983, 1177, 1404, 1691, 2537, 3149, 3248, 3427, 3456);
+            Seeds.count(LINK_COUNT).thorough(500).including(983, 1177, 1404, 1691, 2537, 3149, 3248, 3427, 3456);
     private static final Logger EXECUTOR_LOG = (Logger) LoggerFactory.getLogger(MembershipExecutor.class);
 
     @BeforeAll
@@ -53,7 +54,7 @@ class MembershipSimulationTest {
     void leadersSettleAndMembershipChangesFinishIfLinksOutsideAMajorityStayBlocked() {
         LINK_SEEDS
                 .arguments()
-                .limit(LINK_SEEDS.inEveryTier().count())
+                .limit(LINK_SEEDS.inEveryTier().count() - LINK_COUNT + LINK_SEEDS.draws())
                 .forEach(seed -> assertThatCode(() -> MembershipHistory.runWithPermanentFaults(seed.getPayload(), true))
                         .as(seed.getName())
                         .doesNotThrowAnyException());

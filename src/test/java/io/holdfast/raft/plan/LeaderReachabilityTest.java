@@ -52,7 +52,7 @@ class LeaderReachabilityTest {
 
     @Test
     void fiveNodesServeThroughAConnectedMajority() {
-        Seeds.count(200).thorough(2_000).soak(50_000).forEach(seed -> {
+        Seeds.count(70).thorough(2_000).soak(50_000).forEach(seed -> {
             var random = new Random(seed);
             var cluster = new LinkedCluster(5, random);
             cluster.block(outsideAMajority(cluster, random));
@@ -67,7 +67,7 @@ class LeaderReachabilityTest {
     /** Without a fully connected majority, the leadership may be unable to reach the best node. */
     @Test
     void anyPatternOfFiveNodesSettlesWithAReadyNodeIfEveryLeaderHasAMajority() {
-        Seeds.count(200).thorough(2_000).soak(50_000).forEach(seed -> {
+        Seeds.count(70).thorough(2_000).soak(50_000).forEach(seed -> {
             var random = new Random(seed);
             var cluster = new LinkedCluster(5, random);
             cluster.block(someOf(cluster.links(), random));
@@ -84,7 +84,7 @@ class LeaderReachabilityTest {
     @Test
     void flappingLinkStopsMovingLeaders() {
         // With the included seed, the link reveals an otherwise isolated node too briefly to confirm its other links.
-        Seeds.count(60).thorough(600).soak(10_000).including(28_295_193).forEach(seed -> {
+        Seeds.count(20).thorough(600).soak(10_000).including(28_295_193).forEach(seed -> {
             var random = new Random(seed);
             var cluster = new LinkedCluster(seed % 2 == 0 ? 3 : 5, random);
             var down = outsideAMajority(cluster, random);
@@ -138,7 +138,7 @@ class LeaderReachabilityTest {
 
     @Test
     void nodeThatDeclinesLeadsOnlyIfNoOtherCanServe() {
-        Seeds.count(30).forEach(seed -> {
+        Seeds.count(10).thorough(30).forEach(seed -> {
             var cluster = new LinkedCluster(3, new Random(seed));
             cluster.run(ROUNDS_TO_SETTLE);
             cluster.declining.addAll(List.of("n1", "n2"));

@@ -18,7 +18,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** Tests the provider against a fake node. {@link ServerTest} runs ShedLock's test kit. */
+/** Tests the provider against a fake node. {@link SecuredServerTest} runs ShedLock's test kit. */
 class HoldfastLockProviderTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

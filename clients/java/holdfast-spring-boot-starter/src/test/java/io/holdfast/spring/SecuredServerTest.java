@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.client.FakeNode;
 import io.holdfast.client.Holdfast;
+import io.holdfast.client.LockOptions;
 import io.holdfast.client.NotAllowedException;
 import io.holdfast.client.ServerCluster;
 import io.micrometer.observation.ObservationRegistry;
@@ -23,16 +24,26 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
+import net.javacrumbs.shedlock.test.support.AbstractExtensibleLockProviderIntegrationTest;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** Repeats the tests against a real node with tracing, company login, TLS and local copies. */
+/**
+ * Tests the adapters against a real node with tracing, company login, TLS and local copies. The lock tests use short
+ * leases, so they run last and one at a time.
+ */
 @Isolated("other tests would delay those with short leases")
 class SecuredServerTest extends ServerTest {
 
@@ -88,6 +99,95 @@ class SecuredServerTest extends ServerTest {
                 .observationHandler(new PropagatingSenderTracingObservationHandler<>(tracer, propagator))
                 .observationHandler(new PropagatingReceiverTracingObservationHandler<>(tracer, propagator));
         return registry;
+    }
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class Schedules extends ScheduleContract {
+
+        @Override
+        TestNode node() {
+            return node;
+        }
+    }
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class Topics extends TopicListenerContract {
+
+        @Override
+        TestNode node() {
+            return node;
+        }
+    }
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class LockedMethods extends LockedMethodsContract {
+
+        @Override
+        TestNode node() {
+            return node;
+        }
+    }
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class Prefetch extends PrefetchContract {
+
+        @Override
+        TestNode node() {
+            return node;
+        }
+    }
+
+    /** The tests that ShedLock publishes for its providers. */
+    @Nested
+    @Order(Integer.MAX_VALUE)
+    @Execution(ExecutionMode.SAME_THREAD)
+    class ShedLockContract extends AbstractExtensibleLockProviderIntegrationTest {
+
+        @Override
+        protected ExtensibleLockProvider getLockProvider() {
+            return new HoldfastLockProvider(holdfast);
+        }
+
+        @Override
+        protected void assertLocked(String lock) {
+            assertThat(isFree(lock)).isFalse();
+        }
+
+        @Override
+        protected void assertUnlocked(String lock) {
+            assertThat(isFree(lock)).isTrue();
+        }
+
+        private boolean isFree(String lock) {
+            try {
+                var hold = other.locks().tryAcquire(Set.of(lock), LockOptions.atOnce());
+                hold.ifPresent(found -> found.close());
+                return hold.isPresent();
+            } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+    }
+
+    /** The scenarios of Spring Integration's lock registry tests. */
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    @Order(Integer.MAX_VALUE)
+    class LockRegistries extends LockRegistryContract {
+
+        @Override
+        ServerCluster server() {
+            return server;
+        }
+
+        @Override
+        List<Holdfast> processes() {
+            return List.of(holdfast, other);
+        }
     }
 
     @Test

@@ -4,20 +4,15 @@ import static io.holdfast.client.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.Holdfast;
-import io.holdfast.client.LockOptions;
 import io.holdfast.client.ServerCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
-import net.javacrumbs.shedlock.test.support.AbstractExtensibleLockProviderIntegrationTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.TestInstance;
@@ -31,7 +26,7 @@ import org.springframework.integration.leader.event.DefaultLeaderEventPublisher;
 import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Tests the adapters against a real node. The lock tests use short leases, so they run last and one at a time. */
+/** Tests the adapters against a real node. {@link SecuredServerTest} repeats these tests, and adds the others. */
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 @Execution(ExecutionMode.CONCURRENT)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -39,9 +34,9 @@ class ServerTest {
 
     TestNode node;
 
-    private ServerCluster server;
-    private Holdfast holdfast;
-    private Holdfast other;
+    ServerCluster server;
+    Holdfast holdfast;
+    Holdfast other;
 
     TestNode startNode(Path directory) throws Exception {
         return new TestNode(new ServerCluster(1));
@@ -85,101 +80,12 @@ class ServerTest {
     }
 
     @Nested
-    @Execution(ExecutionMode.SAME_THREAD)
-    class Prefetch extends PrefetchContract {
-
-        @Override
-        TestNode node() {
-            return node;
-        }
-    }
-
-    @Nested
-    @Execution(ExecutionMode.SAME_THREAD)
-    class LockedMethods extends LockedMethodsContract {
-
-        @Override
-        TestNode node() {
-            return node;
-        }
-    }
-
-    @Nested
-    @Execution(ExecutionMode.SAME_THREAD)
-    class Topics extends TopicListenerContract {
-
-        @Override
-        TestNode node() {
-            return node;
-        }
-    }
-
-    @Nested
-    @Execution(ExecutionMode.SAME_THREAD)
-    class Schedules extends ScheduleContract {
-
-        @Override
-        TestNode node() {
-            return node;
-        }
-    }
-
-    @Nested
     @TestInstance(TestInstance.Lifecycle.PER_METHOD)
     class Crashes extends WorkerCrashContract {
 
         @Override
         TestNode node() {
             return node;
-        }
-    }
-
-    /** The tests that ShedLock publishes for its providers. */
-    @Nested
-    @Order(Integer.MAX_VALUE)
-    @Execution(ExecutionMode.SAME_THREAD)
-    class ShedLockContract extends AbstractExtensibleLockProviderIntegrationTest {
-
-        @Override
-        protected ExtensibleLockProvider getLockProvider() {
-            return new HoldfastLockProvider(holdfast);
-        }
-
-        @Override
-        protected void assertLocked(String lock) {
-            assertThat(isFree(lock)).isFalse();
-        }
-
-        @Override
-        protected void assertUnlocked(String lock) {
-            assertThat(isFree(lock)).isTrue();
-        }
-
-        private boolean isFree(String lock) {
-            try {
-                var hold = other.locks().tryAcquire(Set.of(lock), LockOptions.atOnce());
-                hold.ifPresent(found -> found.close());
-                return hold.isPresent();
-            } catch (InterruptedException e) {
-                throw new IllegalStateException(e);
-            }
-        }
-    }
-
-    /** The scenarios of Spring Integration's lock registry tests. */
-    @Nested
-    @Execution(ExecutionMode.SAME_THREAD)
-    @Order(Integer.MAX_VALUE)
-    class LockRegistries extends LockRegistryContract {
-
-        @Override
-        ServerCluster server() {
-            return server;
-        }
-
-        @Override
-        List<Holdfast> processes() {
-            return List.of(holdfast, other);
         }
     }
 
