@@ -1,10 +1,10 @@
 package io.holdfast.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.SharedCluster;
+import io.holdfast.testing.Eventually;
 import io.holdfast.web.Http;
 import java.time.Duration;
 import java.util.List;
@@ -45,15 +45,27 @@ class QueueConsumersIT {
                 });
             }
             try {
-                nodes.forEach(node -> await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
-                    assertThat(node.get(queue + "/stats").text()).contains("\"waiters\":3,\"missingNodes\":[]");
-                    assertThat(node.get(queue + "/consumers").text())
-                            .contains("\"consumer\":\"worker\",\"waiting\":3", "\"nodes\":[\"n2\",\"n3\"]");
-                }));
+                for (var node : nodes) {
+                    awaitResponse(node, queue + "/stats", "\"waiters\":3,\"missingNodes\":[]");
+                    awaitResponse(
+                            node,
+                            queue + "/consumers",
+                            "\"consumer\":\"worker\",\"waiting\":3",
+                            "\"nodes\":[\"n2\",\"n3\"]");
+                }
             } finally {
                 isDone.set(true);
             }
         }
         nodes.getFirst().delete(queue, "Holdfast-Routing", "forward");
+    }
+
+    private static void awaitResponse(Http node, String path, String... fragments) {
+        var wanted = List.of(fragments);
+        Eventually.until(
+                Duration.ofMinutes(1),
+                path + " to contain " + wanted,
+                () -> node.get(path).text(),
+                text -> wanted.stream().allMatch(text::contains));
     }
 }

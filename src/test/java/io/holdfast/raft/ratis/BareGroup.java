@@ -1,7 +1,6 @@
 package io.holdfast.raft.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.raft.peer.PeerMessages;
@@ -9,6 +8,7 @@ import io.holdfast.raft.peer.PeerService;
 import io.holdfast.raft.peer.PeerTls;
 import io.holdfast.raft.peer.RoundTrips;
 import io.holdfast.testing.Authority;
+import io.holdfast.testing.Eventually;
 import io.holdfast.tls.NodeCertificates;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
@@ -167,7 +167,7 @@ final class BareGroup implements AutoCloseable {
 
     long append(RaftServer leader, String content) throws IOException {
         var info = leader.getDivision(group).getInfo();
-        await().pollDelay(Duration.ZERO).atMost(TIMEOUT).until(info::isLeaderReady);
+        Eventually.within(TIMEOUT, info::isLeaderReady);
         var reply = leader.submitClientRequestAsync(RaftClientRequest.newBuilder()
                 .setClientId(ClientId.randomId())
                 .setServerId(leader.getId())
@@ -181,7 +181,7 @@ final class BareGroup implements AutoCloseable {
 
     void awaitApplied(RaftServer follower, long index) throws IOException {
         var info = follower.getDivision(group).getInfo();
-        await().atMost(TIMEOUT).until(() -> info.getLastAppliedIndex() >= index);
+        Eventually.within(TIMEOUT, () -> info.getLastAppliedIndex() >= index);
     }
 
     /** Adds the second server to a group that consists of the first. */
@@ -189,7 +189,7 @@ final class BareGroup implements AutoCloseable {
         var joined = leader.setConfigurationAsync(
                 new SetConfigurationRequest(ClientId.randomId(), first.getId(), group, 0, List.of(first, second)));
         // Keep appending: Ratis' own appender checks whether the new member has caught up only after an append.
-        await().atMost(TIMEOUT).until(() -> append(leader) > 0 && joined.isDone());
+        Eventually.within(TIMEOUT, () -> append(leader) > 0 && joined.isDone());
         assertThat(joined.join().getException()).isNull();
     }
 

@@ -1,10 +1,10 @@
 package io.holdfast.raft.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.holdfast.testing.Authority;
 import io.holdfast.testing.Concurrent;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
@@ -47,7 +47,7 @@ class SocketTransportTest {
                     .singleElement()
                     .satisfies(file -> assertThat(file.getPath()).hasSize(BareGroup.SNAPSHOT_BYTES));
 
-            await().atMost(BareGroup.TIMEOUT).until(() -> {
+            Eventually.within(BareGroup.TIMEOUT, () -> {
                 first.transferLeadership(new TransferLeadershipRequest(
                         ClientId.randomId(), n1.getId(), group.id(), 0, n2.getId(), 5_000));
                 return joined.getInfo().isLeader();

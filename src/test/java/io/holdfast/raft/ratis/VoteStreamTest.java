@@ -2,10 +2,10 @@ package io.holdfast.raft.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.holdfast.raft.peer.PeerServer;
 import io.holdfast.raft.peer.PeerTls;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ class VoteStreamTest {
 
     private void connect() throws IOException {
         open(VoteStream.service(Voter::new));
-        await().atMost(BareGroup.TIMEOUT).until(() -> request(1, TIMEOUT_MILLIS) != null);
+        Eventually.within(BareGroup.TIMEOUT, () -> request(1, TIMEOUT_MILLIS) != null);
     }
 
     private RequestVoteReplyProto request(long term, long timeoutMillis) throws InterruptedException {
@@ -90,7 +90,7 @@ class VoteStreamTest {
         connect();
 
         assertThat(request(DELAYED_TERM, 20)).isNull();
-        await().atMost(BareGroup.TIMEOUT).until(stream::hasEnded);
+        Eventually.within(BareGroup.TIMEOUT, stream::hasEnded);
     }
 
     @Test
@@ -98,6 +98,6 @@ class VoteStreamTest {
         open(ServerServiceDefinition.builder("holdfast.Peers").build());
 
         assertThat(request(1, TIMEOUT_MILLIS)).isNull();
-        await().atMost(BareGroup.TIMEOUT).until(stream::hasEnded);
+        Eventually.within(BareGroup.TIMEOUT, stream::hasEnded);
     }
 }

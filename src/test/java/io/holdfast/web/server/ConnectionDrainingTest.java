@@ -1,8 +1,8 @@
 package io.holdfast.web.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import io.holdfast.testing.Eventually;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -46,7 +46,7 @@ class ConnectionDrainingTest {
     void aConnectionThatWasAcceptedIsAnsweredAfterThePortHasClosed() throws Exception {
         try (var client = acceptedConnection()) {
             var shutdown = shutDown(new ConnectionDraining(Duration.ZERO, LONG));
-            await().atMost(LONG).until(this::refusesConnections);
+            Eventually.within(LONG, this::refusesConnections);
 
             client.getOutputStream().write("GET / HTTP/1.1\r\nHost: n1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
 
