@@ -301,8 +301,7 @@
 
         <!--
             Fails the build if a library breaks the source or binary compatibility of its public API. Each baseline is the
-            module's jar from release 0.1.0-M6. To record a new release, run "package" on its commit and copy each
-            library's jar to src/api/baseline.jar.
+            module's jar from the latest release, which packages/record copies to src/api/baseline.jar.
         -->
         <profile>
             <id>api-compatibility</id>
