@@ -6,9 +6,9 @@ import io.holdfast.fixture.Browser;
 import io.holdfast.fixture.ConsolePage;
 import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.Tool;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.CustomizedCluster;
 import io.holdfast.harness.FailureArtifacts;
+import io.holdfast.testing.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,7 +118,7 @@ class CustomizedClusterIT {
         cluster.send(node, "POST", queue + "/messages", "{}");
         cluster.send(node, "POST", queue + "/receive", "{\"wait\":\"20s\"}", "X-Forwarded-For", "192.0.2.7");
 
-        var consumers = Await.until(
+        var consumers = Eventually.until(
                 TIMEOUT,
                 "the consumers of all nodes",
                 () -> cluster.send("n2", "GET", queue + "/consumers", "").json(),

@@ -2,13 +2,13 @@ package io.holdfast.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClientAccess;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply;
 import io.holdfast.testing.Authority;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.RequestSender;
 import java.net.URI;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ final class ConformanceCluster implements AutoCloseable {
         members.forEach(nodes::start);
         members.forEach(this::awaitReady);
         // This succeeds once the admin key exists and the nodes have agreed on their feature level.
-        Await.until(
+        Eventually.until(
                 START_TIMEOUT,
                 "the latest features",
                 () -> send("PUT", "caches/ready", Map.of("eviction", "none")),
@@ -83,7 +83,7 @@ final class ConformanceCluster implements AutoCloseable {
     }
 
     private void awaitReady(String node) {
-        Await.until(
+        Eventually.until(
                 START_TIMEOUT,
                 node + " to be ready",
                 () -> {
@@ -95,7 +95,7 @@ final class ConformanceCluster implements AutoCloseable {
 
     /** Returns the node that a resource names as its leader, once it has one. */
     String leader(String path, String pointer) {
-        return Await.until(
+        return Eventually.until(
                 START_TIMEOUT,
                 "a leader",
                 () -> require("GET", path, Map.of()).at(pointer).asString(""),
@@ -113,7 +113,7 @@ final class ConformanceCluster implements AutoCloseable {
         awaitReady(node);
         var entry = "/api/v1/caches/ready/entries/" + node;
         var key = UUID.randomUUID().toString();
-        Await.until(
+        Eventually.until(
                 START_TIMEOUT,
                 node + " to serve again",
                 () -> List.of(api.put(node, entry, Map.of(), key), api.get(node, entry)),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.fixture.ConcurrentChecks;
-import io.holdfast.harness.Await;
+import io.holdfast.testing.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,7 +75,7 @@ class ConformanceTrial {
         for (int sent = 0; sent < ROUND; sent += batch.size()) {
             cluster.require("POST", queue + "/messages/batch", Map.of("messages", batch));
         }
-        Await.until(
+        Eventually.until(
                 Duration.ofMinutes(5),
                 total + " acknowledgements",
                 () -> cluster.require("GET", queue + "/stats", Map.of())

@@ -2,7 +2,7 @@ package io.holdfast.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
 import java.io.IOException;
 import java.net.URI;
@@ -45,7 +45,7 @@ final class CounterApplication implements AutoCloseable {
     }
 
     void awaitReady() {
-        Await.until(TIMEOUT, name + " to be ready", this::isReady, Boolean::booleanValue);
+        Eventually.until(TIMEOUT, name + " to be ready", this::isReady, Boolean::booleanValue);
     }
 
     private boolean isReady() {

@@ -2,7 +2,7 @@ package io.holdfast.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
+import io.holdfast.testing.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -94,7 +94,7 @@ class FrameworkTrial {
 
     private void awaitProgress(String phase) {
         var before = counts();
-        Await.until(
+        Eventually.until(
                 CounterApplication.TIMEOUT,
                 "increments by every application " + phase,
                 this::counts,

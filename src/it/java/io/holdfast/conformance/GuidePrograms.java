@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 
 import io.holdfast.fixture.ConcurrentChecks;
 import io.holdfast.fixture.Tool;
-import io.holdfast.harness.Await;
+import io.holdfast.testing.Eventually;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -120,7 +120,7 @@ final class GuidePrograms {
     private void runUntilShownOutput(Guide guide, String file) throws Exception {
         var shown = stableLines(guide.output());
         var printed = execute(file, (process, output) -> {
-            Await.until(
+            Eventually.until(
                     TIMEOUT,
                     "the output of " + file,
                     () -> contentOf(output),

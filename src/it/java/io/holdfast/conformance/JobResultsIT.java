@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.fixture.Lane;
-import io.holdfast.harness.Await;
+import io.holdfast.testing.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -102,7 +102,7 @@ class JobResultsIT {
     }
 
     private void await(String wanted, BooleanSupplier condition) {
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 wanted,
                 () -> {

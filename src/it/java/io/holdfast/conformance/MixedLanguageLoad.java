@@ -2,10 +2,10 @@ package io.holdfast.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.linearizability.GrantAudit;
 import io.holdfast.linearizability.HoldMode;
 import io.holdfast.linearizability.QueueAudit;
+import io.holdfast.testing.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +83,7 @@ final class MixedLanguageLoad {
     }
 
     private void await(String wanted, Predicate<Participant> condition) {
-        Await.until(
+        Eventually.until(
                 PROGRESS_TIMEOUT,
                 wanted,
                 () -> {
@@ -149,7 +149,7 @@ final class MixedLanguageLoad {
             }
             if (isPauseDue) {
                 client.signal("STOP");
-                Await.until(PROGRESS_TIMEOUT, "the lock to pass on", grants::grants, count -> count > number);
+                Eventually.until(PROGRESS_TIMEOUT, "the lock to pass on", grants::grants, count -> count > number);
                 var held = client.start(
                         JsonPatterns.object(hold).put("call", "held").put("name", NAME));
                 client.signal("CONT");

@@ -3,7 +3,7 @@ package io.holdfast.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.docs.ReverseProxy;
-import io.holdfast.harness.Await;
+import io.holdfast.testing.Eventually;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -160,7 +160,7 @@ final class ScenarioRun implements AutoCloseable {
                 proxies.add(faults.get(label));
             }
             case "hit" ->
-                Await.until(
+                Eventually.until(
                         AdapterProcess.TIMEOUT,
                         "the fault to apply",
                         faults.get(subject.asString())::hits,
@@ -222,7 +222,7 @@ final class ScenarioRun implements AutoCloseable {
             return cluster.require(request[0], request[1], body);
         }
         var limit = step.has("now") ? Duration.ZERO : AdapterProcess.TIMEOUT;
-        return Await.until(
+        return Eventually.until(
                 limit,
                 "a match",
                 () -> cluster.send("GET", request[1], Map.of()).body(),
@@ -231,7 +231,7 @@ final class ScenarioRun implements AutoCloseable {
 
     private void expectRequests(String expression, JsonNode step) {
         int min = step.path("min").asInt(0);
-        Await.until(
+        Eventually.until(
                 AdapterProcess.TIMEOUT,
                 min + " requests",
                 () -> proxies.requests(expression).size(),

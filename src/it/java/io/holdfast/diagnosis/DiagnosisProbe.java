@@ -2,9 +2,9 @@ package io.holdfast.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.Reply;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.SpeedBound;
 import java.time.Duration;
 import java.util.function.Predicate;
@@ -83,7 +83,7 @@ public record DiagnosisProbe(HttpApi api, String node) {
     }
 
     public DiagnosisReport await(String wanted, Predicate<DiagnosisReport> isWanted) {
-        return (DiagnosisReport) Await.until(
+        return (DiagnosisReport) Eventually.until(
                 LIMIT,
                 wanted + " on " + node,
                 this::fetch,

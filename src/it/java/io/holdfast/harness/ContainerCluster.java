@@ -7,6 +7,7 @@ import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports.Binding;
 import io.holdfast.fixture.Tool;
 import io.holdfast.harness.Reply.Answered;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -220,7 +221,7 @@ public final class ContainerCluster implements AutoCloseable {
     }
 
     void awaitReady(String node) {
-        Await.until(
+        Eventually.until(
                 START_TIMEOUT,
                 node + " to be ready",
                 () -> looks.get(node, "/actuator/health/readiness"),
@@ -241,7 +242,7 @@ public final class ContainerCluster implements AutoCloseable {
     /** Queries all nodes except this one, which may still consider itself the leader. */
     public String awaitLeaderOtherThan(String old) {
         var others = names().stream().filter(name -> !name.equals(old)).toList();
-        return Await.until(
+        return Eventually.until(
                 START_TIMEOUT,
                 "a leader other than " + old,
                 () -> leaderAsSeenBy(others.getFirst()),

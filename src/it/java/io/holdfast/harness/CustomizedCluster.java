@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.FeatureBound;
 import io.holdfast.placement.Placement;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
 import io.holdfast.web.Http;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -62,14 +63,14 @@ public final class CustomizedCluster {
         var preferred = Placement.onAll(3, nodes.names()).leaders();
         try (var api = new HttpApi(nodes::url, Duration.ofSeconds(10), ClientAccess.OPEN.with(ADMIN_KEY))) {
             for (var node : nodes.names()) {
-                Await.until(
+                Eventually.until(
                         TIMEOUT,
                         node + " to know the leaders",
                         () -> api.get(node, CONTEXT_PATH + "/api/v1/cluster"),
                         reply -> reply instanceof Reply.Answered view
                                 && view.body().path("featureLevel").asInt(0) == FeatureBound.CURRENT
                                 && dataLeaders(view.body()).equals(preferred));
-                Await.until(
+                Eventually.until(
                         TIMEOUT,
                         node + " to be ready",
                         () -> api.get(node, CONTEXT_PATH + "/readyz"),

@@ -3,6 +3,7 @@ package io.holdfast.harness;
 import static java.util.stream.Collectors.joining;
 
 import io.holdfast.harness.Reply.Answered;
+import io.holdfast.testing.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -378,7 +379,7 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     public void awaitReady(String node, Duration limit) {
-        Await.until(limit, node + " to be ready", () -> readiness(node), "200"::equals);
+        Eventually.until(limit, node + " to be ready", () -> readiness(node), "200"::equals);
     }
 
     /** The ready node that claims leadership in the highest term. */
@@ -398,7 +399,7 @@ public final class ProcessCluster implements AutoCloseable {
     /** Returns the leader that was observed, because a second query might find a different one. */
     private String awaitLeader(Duration limit, String wanted, Predicate<String> isWanted) {
         var found = new AtomicReference<String>();
-        Await.until(limit, wanted, this::views, seen -> {
+        Eventually.until(limit, wanted, this::views, seen -> {
             leaderIn(seen).filter(isWanted).ifPresent(found::set);
             return found.get() != null;
         });
@@ -407,7 +408,8 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** The response of {@code /actuator/raft}. Retries, because a busy node can miss the short timeout of a probe. */
     JsonNode status(String node) {
-        return Await.until(STATUS_TIMEOUT, node + " to report its status", () -> statusIfAny(node), Optional::isPresent)
+        return Eventually.until(
+                        STATUS_TIMEOUT, node + " to report its status", () -> statusIfAny(node), Optional::isPresent)
                 .orElseThrow();
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.holdfast.harness.Reply.Answered;
 import io.holdfast.harness.Reply.Unavailable;
 import io.holdfast.harness.Reply.Unknown;
+import io.holdfast.testing.Eventually;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -119,13 +120,14 @@ class ProcessClusterTest {
     void pausedNodeHangsUntilItIsResumed() {
         try (var hasty = new HttpApi(cluster::url, Duration.ofSeconds(1))) {
             // Connect first, because a timeout while connecting is not an unknown outcome.
-            Await.until(TIMEOUT, "a connection", () -> hasty.get("n1", "/actuator/raft"), Answered.class::isInstance);
+            Eventually.until(
+                    TIMEOUT, "a connection", () -> hasty.get("n1", "/actuator/raft"), Answered.class::isInstance);
             cluster.pause("n1");
 
             assertThat(hasty.post("n1", "/api/anything", Map.of(), "k1")).isInstanceOf(Unknown.class);
             assertThat(hasty.get("n1", "/actuator/raft")).isInstanceOf(Unavailable.class);
         }
-        var views = Await.until(TIMEOUT, "a view", cluster::views, seen -> !seen.isEmpty());
+        var views = Eventually.until(TIMEOUT, "a view", cluster::views, seen -> !seen.isEmpty());
         assertThat(views).extracting(RaftView::node).containsExactly("n2");
 
         cluster.resume("n1");

@@ -2,6 +2,7 @@ package io.holdfast.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.RequestSender;
 import java.time.Duration;
 import java.util.List;
@@ -58,7 +59,7 @@ public final class RetryingClient implements AutoCloseable {
 
     /** Waits until this node reports that all replicas match. */
     public void awaitMatching(String node) {
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 "all replicas to match",
                 () -> verdicts(node),

@@ -3,6 +3,7 @@ package io.holdfast.harness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.harness.Reply.Answered;
+import io.holdfast.testing.Eventually;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
@@ -44,7 +45,7 @@ public final class RoleCluster implements AutoCloseable {
 
     public void remove(String node) {
         succeed(key -> http.delete("n1", API + "/cluster/nodes/" + node, key));
-        Await.until(TIMEOUT, node + " to be removed", () -> standings("n1").get(node), "REMOVED"::equals);
+        Eventually.until(TIMEOUT, node + " to be removed", () -> standings("n1").get(node), "REMOVED"::equals);
     }
 
     public Map<String, String> standings(String node) {
@@ -58,7 +59,7 @@ public final class RoleCluster implements AutoCloseable {
 
     /** Waits until no group is moving, and the replicas are spread evenly over this many nodes. */
     public void awaitBalance(int nodes) {
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 "replicas on " + nodes + " nodes",
                 () -> get("n1", "/cluster").path("groups"),
@@ -92,7 +93,7 @@ public final class RoleCluster implements AutoCloseable {
     public static Answered answer(Function<String, Reply> request) {
         var key = UUID.randomUUID().toString();
         return (Answered)
-                Await.until(TIMEOUT, "a definite response", () -> request.apply(key), Answered.class::isInstance);
+                Eventually.until(TIMEOUT, "a definite response", () -> request.apply(key), Answered.class::isInstance);
     }
 
     public static JsonNode succeed(Function<String, Reply> request) {

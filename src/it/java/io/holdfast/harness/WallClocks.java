@@ -2,6 +2,7 @@ package io.holdfast.harness;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.testing.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
@@ -90,7 +91,7 @@ public final class WallClocks {
         try (var client = HttpClient.newHttpClient()) {
             var request = HttpRequest.newBuilder(cluster.url(node).resolve("/actuator/health/liveness"))
                     .build();
-            Await.until(
+            Eventually.until(
                     Duration.ofSeconds(30),
                     "the clock of " + node + " to be off by " + offset,
                     () -> client.sendAsync(request, HttpResponse.BodyHandlers.discarding())

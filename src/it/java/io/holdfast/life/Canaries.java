@@ -2,9 +2,9 @@ package io.holdfast.life;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.NodeLogFiles;
 import io.holdfast.harness.Reply.Answered;
+import io.holdfast.testing.Eventually;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,7 @@ final class Canaries {
         renew(deployment, group);
         var canary = latest.get(group);
         altered.add(canary);
-        Await.until(
+        Eventually.until(
                 Deployment.TIMEOUT,
                 node + " to apply " + canary,
                 () -> deployment.get(node, canary.path()),

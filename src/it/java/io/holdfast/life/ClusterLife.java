@@ -3,12 +3,12 @@ package io.holdfast.life;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.nimbusds.jose.JOSEException;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.BlockedHttpPort;
 import io.holdfast.harness.Claimant;
 import io.holdfast.harness.Reply.Answered;
 import io.holdfast.harness.WallClocks;
 import io.holdfast.life.Action.Kind;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.SpeedBound;
 import io.holdfast.workload.ScheduleAudit;
 import java.io.IOException;
@@ -304,7 +304,7 @@ final class ClusterLife implements AutoCloseable {
         // The detection takes longer than the bound on gaps allows.
         impaired.addAll(model.nodes());
         try (var _ = new BlockedHttpPort(deployment.processes.url(leader), Deployment.CONNECTIONS_MAX)) {
-            Await.until(
+            Eventually.until(
                     Deployment.TIMEOUT,
                     "another leader",
                     () -> deployment.get(witness, "/cluster"),
@@ -530,7 +530,7 @@ final class ClusterLife implements AutoCloseable {
     }
 
     private <T> T await(String goal, Supplier<T> probe, Predicate<T> isReached) {
-        return Await.until(Deployment.TIMEOUT, goal, probe, seen -> {
+        return Eventually.until(Deployment.TIMEOUT, goal, probe, seen -> {
             boolean reached = isReached.test(seen);
             if (!reached) {
                 monitor();

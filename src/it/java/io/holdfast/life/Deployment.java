@@ -2,7 +2,6 @@ package io.holdfast.life;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.Claimant;
 import io.holdfast.harness.ClientAccess;
 import io.holdfast.harness.ClusterPlan;
@@ -14,6 +13,7 @@ import io.holdfast.harness.Reply.Answered;
 import io.holdfast.life.ClusterModel.Member;
 import io.holdfast.placement.HashSlots;
 import io.holdfast.placement.SlotTable;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.ScheduleAudit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -206,7 +206,7 @@ final class Deployment implements AutoCloseable, ScheduleAudit.Requests {
                         node + "/127.0.0.1:" + processes.peerPort(node) + "/" + stranger.url(node),
                         "holdfast.node.peer-port",
                         Integer.toString(processes.peerPort(node))));
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 "the other cluster to be reported",
                 () -> get("/cluster?figures=true").toString(),
@@ -331,7 +331,7 @@ final class Deployment implements AutoCloseable, ScheduleAudit.Requests {
     private JsonNode change(String path, BiFunction<String, String, Reply> request) {
         var key = UUID.randomUUID().toString();
         var node = model.intactNodes().getFirst();
-        return ((Answered) Await.until(
+        return ((Answered) Eventually.until(
                         TIMEOUT, path + " to succeed", () -> request.apply(node, key), Deployment::isSuccess))
                 .body();
     }

@@ -2,7 +2,6 @@ package io.holdfast.life;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ServiceGap;
 import io.holdfast.linearizability.EntrySpecification;
 import io.holdfast.linearizability.GrantAudit;
@@ -10,6 +9,7 @@ import io.holdfast.linearizability.History;
 import io.holdfast.linearizability.LinearizabilityChecker;
 import io.holdfast.linearizability.QueueAudit;
 import io.holdfast.linearizability.Verdict;
+import io.holdfast.testing.Eventually;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -146,7 +146,7 @@ final class Traffic implements AutoCloseable {
     private void stopWorkers() {
         closed = true;
         setPaused(false);
-        Await.until(
+        Eventually.until(
                 Deployment.TIMEOUT,
                 "the applications to stop",
                 () -> workers.stream().filter(worker -> worker.thread.isAlive()).count(),

@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.diagnosis.DiagnosisProbe;
 import io.holdfast.diagnosis.DiagnosisReport;
 import io.holdfast.diagnosis.DiagnosisReport.Item;
-import io.holdfast.harness.Await;
 import io.holdfast.queue.QueueLimits;
+import io.holdfast.testing.Eventually;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -76,7 +76,7 @@ final class AccessScenario {
     void assertBoundedWithExactCount() {
         for (int i = 0; i < RIVAL_QUEUES; i++) {
             var path = "/queues/rival.jobs" + i + "/stats";
-            Await.until(
+            Eventually.until(
                     ClusterUser.TIMEOUT,
                     "dead letters in every shard",
                     () -> admin.get(path).path("shards").findValues("dead"),
@@ -137,7 +137,7 @@ final class AccessScenario {
     }
 
     void assertPublishedByActuator(String node) {
-        var health = Await.until(
+        var health = Eventually.until(
                 ClusterUser.TIMEOUT,
                 "the finding in the health of " + node,
                 () -> admin.actuator(node, "/health"),
@@ -150,7 +150,7 @@ final class AccessScenario {
         assertThat(diagnosis.at("/details/status").asString()).isIn("warning", "critical");
         assertThat(diagnosis.path("status").asString()).isEqualTo("UP");
         assertThat(health.body().path("status").asString()).isEqualTo("UP");
-        Await.until(
+        Eventually.until(
                 ClusterUser.TIMEOUT,
                 "the gauge of " + node + " to count the omitted findings too",
                 () -> admin.metric(node, "holdfast.findings?tag=code:dead-letters&tag=severity:warning"),

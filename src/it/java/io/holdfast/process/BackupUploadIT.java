@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.contentOf;
 
 import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.Tool;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply;
 import io.holdfast.harness.Reply.Answered;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
 import io.holdfast.testing.Yaml;
 import java.io.IOException;
@@ -84,7 +84,7 @@ class BackupUploadIT {
                         buckets.toString())
                 .redirectError(log)
                 .start();
-        Await.until(TIMEOUT, "the S3 server", () -> contentOf(log), text -> text.contains("http://" + address));
+        Eventually.until(TIMEOUT, "the S3 server", () -> contentOf(log), text -> text.contains("http://" + address));
 
         Files.readAllLines(Path.of("docs/operate/backup.md")).stream()
                 .filter(line -> line.startsWith("RCLONE_CONFIG_") && !line.contains("_ENDPOINT="))
@@ -176,7 +176,7 @@ class BackupUploadIT {
     }
 
     private static JsonNode successful(Supplier<Reply> request) {
-        var reply = Await.until(
+        var reply = Eventually.until(
                 TIMEOUT, "success", request, one -> one instanceof Answered answer && answer.status() / 100 == 2);
         return ((Answered) reply).body();
     }

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.diagnosis.DiagnosisProbe;
 import io.holdfast.diagnosis.FindingScenario;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.BlockedHttpPort;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.RetryingClient;
+import io.holdfast.testing.Eventually;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class BlockedHttpIT {
 
             try (var _ = new BlockedHttpPort(cluster.url(leader), CONNECTIONS)) {
                 awaitLog(cluster, leader, "service=IMPAIRED cause=HTTP_BLOCKED");
-                Await.until(
+                Eventually.until(
                         TIMEOUT, other + " to lead", () -> cluster.view(other).leader(), other::equals);
 
                 api.post(other, "/sessions/" + session + "/keepalive", Map.of());
@@ -56,6 +56,6 @@ class BlockedHttpIT {
     }
 
     private static void awaitLog(ProcessCluster cluster, String node, String text) {
-        Await.until(TIMEOUT, text, () -> cluster.logs(node), log -> log.contains(text));
+        Eventually.until(TIMEOUT, text, () -> cluster.logs(node), log -> log.contains(text));
     }
 }

@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.diagnosis.DiagnosisProbe;
 import io.holdfast.diagnosis.FindingScenario;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.Firewall;
@@ -19,6 +18,7 @@ import io.holdfast.harness.Link;
 import io.holdfast.harness.LinkPattern;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply.Answered;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.SpeedBound;
 import io.holdfast.workload.JavaLockHolder;
 import io.holdfast.workload.ServiceProbe;
@@ -94,7 +94,7 @@ abstract class BlockedLinksContract {
         http = new HttpApi(firewall::url, REQUEST_TIMEOUT);
         nodes = cluster.names();
         nodes.forEach(firewall::start);
-        Await.until(
+        Eventually.until(
                 START_TIMEOUT, "the queues and the cache", () -> probe.createResources("n1"), Boolean::booleanValue);
         holder = new JavaLockHolder(urls().toList(), SESSION_TTL);
     }
@@ -117,9 +117,9 @@ abstract class BlockedLinksContract {
             pause(FAULT_MEMORY);
         }
         awaitNone("all nodes to serve", () -> unserved(nodes));
-        Await.until(TIMEOUT, "doctor to succeed", this::doctor, result -> result.exitCode() == 0);
-        var leader =
-                Await.until(TIMEOUT, "a leader", () -> leaders().getOrDefault("coordination", ""), nodes::contains);
+        Eventually.until(TIMEOUT, "doctor to succeed", this::doctor, result -> result.exitCode() == 0);
+        var leader = Eventually.until(
+                TIMEOUT, "a leader", () -> leaders().getOrDefault("coordination", ""), nodes::contains);
         nodes = Stream.concat(nodes.stream().filter(node -> !node.equals(leader)), Stream.of(leader))
                 .toList();
     }
@@ -155,7 +155,7 @@ abstract class BlockedLinksContract {
             var timedProbe = pattern == LinkPattern.PARTITION ? probe : quickProbe;
             awaitNone("the unready node to respond promptly", () -> timedProbe.neitherServedNorRejected(nodes.get(2)));
         }
-        Await.until(TIMEOUT, "doctor to report the fault", this::doctor, result -> result.exitCode() != 0);
+        Eventually.until(TIMEOUT, "doctor to report the fault", this::doctor, result -> result.exitCode() != 0);
         // The fault outlasts the session's TTL, so the lock depends on keepalives that are sent during the fault.
         while (IS_TIMED && since(blocked).compareTo(SESSION_TTL.plusSeconds(5)) < 0) {
             pause(Duration.ofSeconds(1));
@@ -185,7 +185,7 @@ abstract class BlockedLinksContract {
         var links = LinkPattern.ONE_LINK.links(nodes);
         var history = new ArrayList<>(List.of(terms()));
 
-        Await.until(
+        Eventually.until(
                 TIMEOUT.multipliedBy(2),
                 QUIET_FLAPS + " flaps without an election",
                 () -> {
@@ -225,7 +225,7 @@ abstract class BlockedLinksContract {
     }
 
     private void assertLockIsHeld() {
-        Await.until(TIMEOUT, "the client to be served", holder::reachesCluster, Boolean::booleanValue);
+        Eventually.until(TIMEOUT, "the client to be served", holder::reachesCluster, Boolean::booleanValue);
         assertThat(holder.isHeld()).as("the client holds its lock").isTrue();
         assertThat(read("/locks/" + JavaLockHolder.LOCK).path("holders").findValues("token"))
                 .extracting(JsonNode::asLong)
@@ -249,7 +249,8 @@ abstract class BlockedLinksContract {
 
     /** Reads at node 2, which serves in every pattern. */
     private JsonNode read(String path) {
-        var reply = Await.until(TIMEOUT, path, () -> http.get(nodes.get(1), "/api/v1" + path), ServiceProbe::isSuccess);
+        var reply = Eventually.until(
+                TIMEOUT, path, () -> http.get(nodes.get(1), "/api/v1" + path), ServiceProbe::isSuccess);
         return ((Answered) reply).body();
     }
 
@@ -273,7 +274,7 @@ abstract class BlockedLinksContract {
     }
 
     private static void awaitNone(String goal, Supplier<List<String>> deviations) {
-        Await.until(TIMEOUT, goal, deviations, List::isEmpty);
+        Eventually.until(TIMEOUT, goal, deviations, List::isEmpty);
     }
 
     private static Duration since(long nanos) {

@@ -4,13 +4,13 @@ import static io.holdfast.diagnosis.FindingCode.WRITE_BACK_STALLED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.diagnosis.FindingScenario;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply;
 import io.holdfast.harness.Reply.Answered;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.NeedsRedis;
 import io.holdfast.testing.RedisServer;
 import java.io.IOException;
@@ -95,8 +95,9 @@ class CacheStoreIT {
             assertThat(read.body().path("value").asInt(-1)).as(name).isEqualTo(value);
         });
         operator.awaitGone(WRITE_BACK_STALLED, "cache orders");
-        Await.until(TIMEOUT, "everything to be in Redis", () -> stats("dirty"), dirty -> dirty == 0);
-        Await.until(TIMEOUT, "the cache to be within its size limit", () -> stats("bytes"), bytes -> bytes <= BYTES);
+        Eventually.until(TIMEOUT, "everything to be in Redis", () -> stats("dirty"), dirty -> dirty == 0);
+        Eventually.until(
+                TIMEOUT, "the cache to be within its size limit", () -> stats("bytes"), bytes -> bytes <= BYTES);
     }
 
     /** Runs the node without Redis, until it leads a group and the diagnosis reports that. */
@@ -126,7 +127,7 @@ class CacheStoreIT {
     private Answered decided(String what, Function<String, Reply> request) {
         var attempt = new int[1];
         var first = "store-" + requests++;
-        return (Answered) Await.until(
+        return (Answered) Eventually.until(
                 TIMEOUT,
                 what,
                 () -> {

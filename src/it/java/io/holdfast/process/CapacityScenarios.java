@@ -7,8 +7,8 @@ import static io.holdfast.diagnosis.FindingCode.LIMIT_REACHED;
 import static io.holdfast.diagnosis.FindingCode.REQUESTS_FAILING;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ProcessCluster;
+import io.holdfast.testing.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Map;
@@ -62,7 +62,7 @@ final class CapacityScenarios {
         try (var _ = new Repeater(REQUESTS_MAX / 2, pause, poll)) {
             try (var _ = new Repeater(REQUESTS_MAX, pause, poll)) {
                 observer.awaitFinding(REQUESTS_FAILING, subject, "Follow the detail");
-                var rejection = Await.until(
+                var rejection = Eventually.until(
                         ClusterUser.TIMEOUT,
                         "a rejection",
                         () -> user.tryPost(queue.path() + "/receive", Map.of()),
@@ -76,7 +76,8 @@ final class CapacityScenarios {
 
     /** A response is counted after it has been sent. */
     private static void awaitCounted(ClusterUser admin, String problem) {
-        Await.until(ClusterUser.TIMEOUT, problem + " to be counted", () -> admin.problems(problem), count -> count > 0);
+        Eventually.until(
+                ClusterUser.TIMEOUT, problem + " to be counted", () -> admin.problems(problem), count -> count > 0);
     }
 
     /**
@@ -120,7 +121,7 @@ final class CapacityScenarios {
                 .path("key")
                 .asString();
         var probe = admin.probes().getLast();
-        var finding = Await.until(
+        var finding = Eventually.until(
                 Duration.ofSeconds(seconds).plus(ClusterUser.TIMEOUT),
                 "the key to be reported or to expire",
                 () -> probe.report().find(KEY_EXPIRING, "keys"),

@@ -2,7 +2,6 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClientAccess;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
@@ -11,6 +10,7 @@ import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Progress;
 import io.holdfast.harness.Reply;
 import io.holdfast.harness.ResidentMemory;
+import io.holdfast.testing.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -227,8 +227,8 @@ class CapacityTrial {
 
         JsonNode call(Function<String, Reply> request) {
             var key = UUID.randomUUID().toString();
-            return ((Reply.Answered)
-                            Await.until(RETRY_LIMIT, "a request to succeed", () -> request.apply(key), this::isSuccess))
+            return ((Reply.Answered) Eventually.until(
+                            RETRY_LIMIT, "a request to succeed", () -> request.apply(key), this::isSuccess))
                     .body();
         }
 

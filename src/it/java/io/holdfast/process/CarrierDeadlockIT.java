@@ -2,13 +2,13 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.CarrierDeadlockAgent;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.Jcmd;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.RetryingClient;
+import io.holdfast.testing.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ class CarrierDeadlockIT {
         try (var api = new RetryingClient(cluster)) {
             api.put("n1", "/queues/jobs", Map.of());
         }
-        Await.until(
+        Eventually.until(
                 Duration.ofSeconds(30),
                 "the stall to be logged",
                 () -> cluster.logs("n1").substring(logLength),

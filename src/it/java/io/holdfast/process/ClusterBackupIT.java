@@ -3,13 +3,13 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Lane;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply;
 import io.holdfast.harness.Reply.Answered;
+import io.holdfast.testing.Eventually;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -170,7 +170,7 @@ class ClusterBackupIT {
     private void awaitWrites(int more) {
         Map<Integer, Integer> from = new TreeMap<>();
         acknowledged.forEach((client, count) -> from.put(client, count.get()));
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 more + " writes of each client",
                 () -> acknowledged.toString(),
@@ -229,7 +229,7 @@ class ClusterBackupIT {
 
     /** Retries a request without a definite outcome, with the same idempotency key. */
     private static JsonNode answered(Supplier<Reply> request) {
-        var reply = Await.until(TIMEOUT, "an answer", request, answer -> answer instanceof Answered);
+        var reply = Eventually.until(TIMEOUT, "an answer", request, answer -> answer instanceof Answered);
         assertThat(reply)
                 .isInstanceOfSatisfying(
                         Answered.class,

@@ -3,10 +3,10 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ContainerCluster;
 import io.holdfast.harness.Reply;
 import io.holdfast.harness.Reply.Answered;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.MixedLoad;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,7 +68,7 @@ class ClusterContainerIT {
 
     @Test
     void queuesAreMirroredToRedis() {
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 "the mirror to be active",
                 () -> cluster.looks().get("n1", "/api/v1/mirror"),
@@ -86,7 +86,7 @@ class ClusterContainerIT {
         cluster.kill("n1");
         try {
             writeEntries("n2", ENTRIES / 2, ENTRIES);
-            Await.until(
+            Eventually.until(
                     TIMEOUT,
                     "all entries to reach Redis",
                     () -> cluster.storedKeys("holdfast:cache:*:stored:*"),
@@ -95,7 +95,7 @@ class ClusterContainerIT {
             cluster.start("n1");
         }
         cluster.awaitReady();
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 "the cache to be within its size limit",
                 () -> cluster.looks().get("n3", CACHE + "/stats"),
@@ -121,7 +121,7 @@ class ClusterContainerIT {
     /** Retries with a new idempotency key if the write is rejected because write-back is lagging. */
     private static Answered decided(String what, Function<String, Reply> request) {
         var key = new AtomicReference<>(UUID.randomUUID().toString());
-        return (Answered) Await.until(TIMEOUT, what, () -> request.apply(key.get()), reply -> {
+        return (Answered) Eventually.until(TIMEOUT, what, () -> request.apply(key.get()), reply -> {
             if (reply instanceof Answered answered && answered.status() >= 400) {
                 key.set(UUID.randomUUID().toString());
                 return false;
@@ -144,7 +144,7 @@ class ClusterContainerIT {
 
     private static void cutOff(String leader) {
         cluster.disconnect(leader);
-        Await.until(
+        Eventually.until(
                 TIMEOUT, leader + " to step down", () -> cluster.leaderAsSeenBy(leader), seen -> !seen.equals(leader));
     }
 
@@ -211,7 +211,7 @@ class ClusterContainerIT {
     }
 
     private static void remove(String node) {
-        Await.until(
+        Eventually.until(
                 JOIN_TIMEOUT,
                 node + " to be removed",
                 () -> cluster.looks()
@@ -222,7 +222,7 @@ class ClusterContainerIT {
     }
 
     private static void awaitStanding(String node, String standing) {
-        Await.until(
+        Eventually.until(
                 JOIN_TIMEOUT,
                 node + " to be " + standing,
                 () -> cluster.looks().get("n1", "/api/v1/cluster"),

@@ -6,12 +6,12 @@ import io.holdfast.diagnosis.DiagnosisProbe;
 import io.holdfast.diagnosis.DiagnosisReport.Item;
 import io.holdfast.diagnosis.FindingCode;
 import io.holdfast.fixture.Tool;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClientAccess;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply;
 import io.holdfast.harness.Reply.Answered;
+import io.holdfast.testing.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -137,7 +137,7 @@ final class ClusterUser implements AutoCloseable {
     private static Answered answer(Function<String, Reply> request) {
         var idempotencyKey = UUID.randomUUID().toString();
         return (Answered)
-                Await.until(TIMEOUT, "an answer", () -> request.apply(idempotencyKey), Answered.class::isInstance);
+                Eventually.until(TIMEOUT, "an answer", () -> request.apply(idempotencyKey), Answered.class::isInstance);
     }
 
     private static JsonNode successful(Answered answer) {

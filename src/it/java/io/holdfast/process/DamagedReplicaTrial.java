@@ -3,7 +3,6 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.Links;
@@ -12,6 +11,7 @@ import io.holdfast.harness.PackagedJar;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply.Answered;
 import io.holdfast.harness.RetryingClient;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.SpeedBound;
 import java.io.IOException;
 import java.net.URI;
@@ -72,7 +72,7 @@ class DamagedReplicaTrial {
     }
 
     private String dataGroupLeader() {
-        return Await.until(
+        return Eventually.until(
                 TIMEOUT,
                 "a leader of the data group",
                 () -> api.get("n1", "/cluster").at("/groups/1/leader").asString(""),
@@ -80,7 +80,8 @@ class DamagedReplicaTrial {
     }
 
     private void awaitLog(String node, String text) {
-        Await.until(TIMEOUT, node + " to log " + text, () -> cluster.logs(node).contains(text), Boolean::booleanValue);
+        Eventually.until(
+                TIMEOUT, node + " to log " + text, () -> cluster.logs(node).contains(text), Boolean::booleanValue);
     }
 
     private Instant loggedAt(String node, String text) {

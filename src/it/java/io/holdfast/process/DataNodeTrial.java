@@ -4,13 +4,13 @@ import static io.holdfast.harness.RoleCluster.API;
 import static io.holdfast.harness.RoleCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClientAccess;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply;
 import io.holdfast.harness.Reply.Answered;
 import io.holdfast.harness.RoleCluster;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.MixedLoad;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -134,7 +134,7 @@ class DataNodeTrial {
         for (var node : added) {
             active.remove(node);
             cluster.remove(node);
-            Await.until(
+            Eventually.until(
                     TIMEOUT,
                     node + " to report its removal",
                     () -> processes.logs(node),

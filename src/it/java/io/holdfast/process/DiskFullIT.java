@@ -12,11 +12,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.holdfast.diagnosis.DiagnosisProbe;
 import io.holdfast.diagnosis.FindingScenario;
 import io.holdfast.fixture.Lane;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.ProcessCluster;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.QueueJobs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -109,7 +109,7 @@ class DiskFullIT {
         for (int batch = 0; batch < BATCHES_MAX && cluster.isRunning("n3"); batch++) {
             sent.addAll(jobs.send(1, BATCH, PADDING));
         }
-        Await.until(TIMEOUT, "n3 to exit", () -> cluster.isRunning("n3"), running -> !running);
+        Eventually.until(TIMEOUT, "n3 to exit", () -> cluster.isRunning("n3"), running -> !running);
         assertThat(cluster.exitCode("n3")).hasValue(EXIT_DATA_REFUSED);
         assertThat(cluster.logs("n3")).containsAnyOf(" is full: ", "No space left on device");
         sent.addAll(jobs.send(2, BATCH, PADDING));

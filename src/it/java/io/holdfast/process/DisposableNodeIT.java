@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import io.holdfast.fixture.Lane;
-import io.holdfast.harness.Await;
+import io.holdfast.testing.Eventually;
 import io.holdfast.web.Http;
 import java.io.IOException;
 import java.net.URI;
@@ -55,7 +55,7 @@ class DisposableNodeIT {
         Files.writeString(work.resolve("application.yaml"), "holdfast.client.nodes: for a client");
 
         var parent = start("\"$@\" --holdfast.node.id=chosen & wait");
-        Await.until(TIMEOUT, "the URL", () -> read("out"), text -> text.endsWith("\n") || !parent.isAlive());
+        Eventually.until(TIMEOUT, "the URL", () -> read("out"), text -> text.endsWith("\n") || !parent.isAlive());
         parent.descendants().forEach(started::add);
 
         assertThat(read("out")).as(read("err")).matches("http://127\\.0\\.0\\.1:\\d+\\n");
@@ -122,7 +122,7 @@ class DisposableNodeIT {
 
     private Process startUntilTheNodeRuns() throws IOException {
         var command = start("exec \"$@\"");
-        started.addAll(Await.until(
+        started.addAll(Eventually.until(
                 TIMEOUT,
                 "the JVM of the node",
                 () -> command.children()
@@ -141,7 +141,7 @@ class DisposableNodeIT {
 
     /** An orphan that has ended counts as alive until it is reaped, but has no command. */
     private void awaitCleanup() {
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 "the end of all processes",
                 () -> started.stream()

@@ -4,11 +4,11 @@ import static io.holdfast.harness.RoleCluster.API;
 import static io.holdfast.harness.RoleCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClientAccess;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.RoleCluster;
+import io.holdfast.testing.Eventually;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -106,7 +106,7 @@ class EdgeNodeTrial {
                 for (int i = 0; i < 10; i++) {
                     write();
                     long before = hits.get();
-                    Await.until(TIMEOUT, "hits", hits::get, now -> now > before + 10 || reader.isDone());
+                    Eventually.until(TIMEOUT, "hits", hits::get, now -> now > before + 10 || reader.isDone());
                 }
                 processes.isolate("e1");
                 long before = hits.get();
@@ -118,7 +118,7 @@ class EdgeNodeTrial {
                         "cut: first write %d ms, second %d ms, %d hits meanwhile%n",
                         (first - start) / 1_000_000, (System.nanoTime() - first) / 1_000_000, hits.get() - before);
                 assertThat(get("e1", API + ENTRY).statusCode()).isEqualTo(503);
-                Await.until(
+                Eventually.until(
                         TIMEOUT,
                         "e1 not to be ready",
                         () -> get("e1", "/readyz").statusCode(),

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.embedded.EmbeddedNode;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.Jcmd;
@@ -14,6 +13,7 @@ import io.holdfast.harness.NodeLogFiles;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.RetryingClient;
 import io.holdfast.harness.WallClocks;
+import io.holdfast.testing.Eventually;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -110,13 +110,13 @@ class EmbeddedNodeIT {
         cluster.start("n1");
         assertThat(cluster.awaitExit("n1", TIMEOUT)).as("a refused start").isEqualTo(74);
 
-        Await.until(TIMEOUT, "the threads to end", () -> threadsBesides(threads), List::isEmpty);
-        Await.until(
+        Eventually.until(TIMEOUT, "the threads to end", () -> threadsBesides(threads), List::isEmpty);
+        Eventually.until(
                 TIMEOUT,
                 "the descriptors to be closed",
                 () -> descriptors().filter(not(descriptors::contains)).toList(),
                 List::isEmpty);
-        Await.until(TIMEOUT, nodes + " reachable nodes", EmbeddedNodeIT::reachableNodes, now -> now <= nodes);
+        Eventually.until(TIMEOUT, nodes + " reachable nodes", EmbeddedNodeIT::reachableNodes, now -> now <= nodes);
     }
 
     private void useAndEnd(Consumer<String> end) {

@@ -2,10 +2,10 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.ProcessCluster;
+import io.holdfast.testing.Eventually;
 import io.holdfast.web.Http;
 import io.holdfast.web.RawClient;
 import java.io.IOException;
@@ -97,7 +97,7 @@ class GoneClientIT {
     }
 
     private static void awaitWaiter(Http http, String lock) {
-        Await.until(
+        Eventually.until(
                 Duration.ofSeconds(60),
                 "the worker to wait",
                 () -> http.get(lock).json().path("waiterCount").asInt(0),
@@ -129,7 +129,7 @@ class GoneClientIT {
             var through = Duration.ofNanos(System.nanoTime() - asked);
             System.out.printf("released past %d waiters in %d ms%n", waiting.size(), through.toMillis());
             assertThat(through).isLessThan(THROUGH_MAX);
-            Await.until(
+            Eventually.until(
                     Duration.ofSeconds(60),
                     "a waiter to get a response",
                     () -> http.get(lock).json().at("/holders/0"),
@@ -149,7 +149,7 @@ class GoneClientIT {
     /** Forwards and retries, because the leader may change at any time. */
     private static Http.Answer post(Http http, String path, String json) {
         var key = UUID.randomUUID().toString();
-        return Await.until(
+        return Eventually.until(
                 Duration.ofSeconds(60),
                 path + " to be answered",
                 () -> http.post(path, json, "Holdfast-Routing", "forward", "Idempotency-Key", key),

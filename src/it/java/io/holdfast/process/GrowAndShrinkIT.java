@@ -7,12 +7,12 @@ import io.holdfast.diagnosis.DiagnosisProbe;
 import io.holdfast.diagnosis.DiagnosisReport;
 import io.holdfast.diagnosis.FindingScenario;
 import io.holdfast.fixture.Lane;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply.Answered;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.MixedLoad;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -117,7 +117,7 @@ class GrowAndShrinkIT {
                     active.add(victim);
                     clients.awaitService();
                 }
-                Await.until(
+                Eventually.until(
                         TIMEOUT,
                         "three voters",
                         () -> List.copyOf(standings().values()),
@@ -188,13 +188,13 @@ class GrowAndShrinkIT {
 
     private void remove(String node) {
         active.remove(node);
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 node + " to be removed",
                 () -> http.delete(active.getFirst(), CLUSTER + "/nodes/" + node, "remove-" + keys.getAndIncrement()),
                 reply -> reply instanceof Answered answered && answered.status() == 202);
         awaitStanding(node, "REMOVED");
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 node + " to report its removal",
                 () -> cluster.logs(node),
@@ -234,7 +234,7 @@ class GrowAndShrinkIT {
     private void startJoining(String node) {
         cluster.wipe(node);
         cluster.join(node);
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 node + " to find the cluster",
                 () -> cluster.logs(node),
@@ -242,7 +242,7 @@ class GrowAndShrinkIT {
     }
 
     private void awaitStanding(String node, String standing) {
-        Await.until(TIMEOUT, node + " to be " + standing, this::standings, all -> standing.equals(all.get(node)));
+        Eventually.until(TIMEOUT, node + " to be " + standing, this::standings, all -> standing.equals(all.get(node)));
     }
 
     /** Queries the leader, whose view is current. */
@@ -270,7 +270,7 @@ class GrowAndShrinkIT {
 
     /** Each data group has its three assigned members, and each node's group count is within one of the average. */
     private void awaitEven() {
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 "three copies of each data group, evenly spread",
                 () -> clusters().stream()
@@ -289,7 +289,7 @@ class GrowAndShrinkIT {
     /** Returns as soon as a data group has a leader and is assigned to a node that is not yet a member. */
     private Move awaitMove() {
         var seen = new AtomicReference<Move>();
-        Await.until(TIMEOUT, "a data group to move", this::clusters, all -> {
+        Eventually.until(TIMEOUT, "a data group to move", this::clusters, all -> {
             all.forEach(body -> body.path("groups").forEach(group -> {
                 var coming = new ArrayList<>(names(group.path("allotted")));
                 coming.removeAll(names(group.path("nodes")));
@@ -304,7 +304,7 @@ class GrowAndShrinkIT {
 
     /** Also returns if that move is already complete, because it may begin and end between two polls. */
     private void awaitSecondMoveTo(String node) {
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 "a second data group to move to " + node,
                 this::clusters,

@@ -16,12 +16,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.holdfast.diagnosis.DiagnosisProbe;
 import io.holdfast.diagnosis.DiagnosisReport;
 import io.holdfast.diagnosis.FindingScenario;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClientAccess;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.Links;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.RoleCluster;
+import io.holdfast.testing.Eventually;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -136,7 +136,7 @@ class GrowthFindingsIT {
         cluster.stop("n1");
         cluster.start("n1", Map.of(ELECTION_MIN, timeouts.group(1), ELECTION_MAX, timeouts.group(2)));
         cluster.awaitReady();
-        Await.until(
+        Eventually.until(
                 RoleCluster.TIMEOUT,
                 "n1 to measure its round trip",
                 () -> api.get("n1", "/cluster").path("links"),
@@ -152,7 +152,7 @@ class GrowthFindingsIT {
         var session =
                 api.post("n2", "/sessions", Map.of("ttl", "1h")).path("session").asString();
 
-        var report = Await.until(
+        var report = Eventually.until(
                 RoleCluster.TIMEOUT,
                 "the memory of n3 to be full",
                 () -> {
@@ -176,7 +176,7 @@ class GrowthFindingsIT {
     void restoreBesideTheRunningClusterIsReportedUntilThatStops(@TempDir Path work) throws Exception {
         var others = cluster.namesWithout("n1");
         RoleCluster.succeed(key -> api.http().delete("n2", RoleCluster.API + "/cluster/nodes/n1?force=true", key));
-        Await.until(
+        Eventually.until(
                 RoleCluster.TIMEOUT,
                 "n1 to be removed",
                 () -> api.standings("n2").get("n1"),
@@ -226,7 +226,7 @@ class GrowthFindingsIT {
         try (var client = ADMIN.client().build()) {
             var toFile = BodyHandlers.ofFile(
                     archive, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
-            Await.until(
+            Eventually.until(
                     RoleCluster.TIMEOUT,
                     "a backup",
                     () -> client.sendAsync(request, toFile).join().statusCode(),

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.fixture.Lane;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.Links;
 import io.holdfast.harness.OnSharedCluster;
@@ -13,6 +12,7 @@ import io.holdfast.harness.Reply;
 import io.holdfast.harness.Reply.Answered;
 import io.holdfast.linearizability.HoldMode;
 import io.holdfast.linearizability.LockOutput;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.LoadPhases;
 import io.holdfast.workload.LockAnswer;
 import io.holdfast.workload.LockAnswer.Granted;
@@ -141,7 +141,8 @@ class IdempotencyIT {
                 cluster.awaitLeaderOtherThan(leader);
                 phases.await(requests.size(), List.of(), TIMEOUT);
                 heal.accept(leader);
-                Await.until(TIMEOUT, "attempts whose answer did not arrive", unheard::get, count -> count > REQUESTS);
+                Eventually.until(
+                        TIMEOUT, "attempts whose answer did not arrive", unheard::get, count -> count > REQUESTS);
             } finally {
                 overcome.set(true);
             }
@@ -254,7 +255,7 @@ class IdempotencyIT {
     }
 
     private JsonNode told(String node, String path) {
-        var reply = Await.until(
+        var reply = Eventually.until(
                 TIMEOUT,
                 node + " to report " + path,
                 () -> http.get(node, path),
@@ -326,7 +327,7 @@ class IdempotencyIT {
 
     private void assertHeldOnce(String lock, long token) {
         for (var node : cluster.names()) {
-            var told = Await.until(
+            var told = Eventually.until(
                     TIMEOUT, node + " to report " + lock, () -> locks.inspect(node, lock), Seen.class::isInstance);
             assertThat(told).isEqualTo(new Seen(LockOutput.Seen.held(HoldMode.X, token, Map.of(OWNER, 1))));
         }

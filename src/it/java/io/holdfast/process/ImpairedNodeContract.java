@@ -8,7 +8,6 @@ import io.holdfast.diagnosis.DiagnosisProbe;
 import io.holdfast.diagnosis.DiagnosisReport;
 import io.holdfast.diagnosis.FindingCode;
 import io.holdfast.diagnosis.FindingScenario;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClientAccess;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
@@ -16,6 +15,7 @@ import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.NodeDisks;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.SpeedBound;
 import io.holdfast.workload.ServiceProbe;
 import java.io.IOException;
@@ -78,7 +78,7 @@ abstract class ImpairedNodeContract {
                 .with("holdfast.audit.files-max", 1));
         http = new HttpApi(this::url, Duration.ofSeconds(10), access);
         probe = new ServiceProbe(http);
-        Await.until(TIMEOUT, "the queues and the cache", () -> probe.createResources("n1"), Boolean::booleanValue);
+        Eventually.until(TIMEOUT, "the queues and the cache", () -> probe.createResources("n1"), Boolean::booleanValue);
     }
 
     @AfterAll
@@ -93,14 +93,14 @@ abstract class ImpairedNodeContract {
     @BeforeEach
     void awaitHealth() {
         for (var node : cluster.names()) {
-            Await.until(TIMEOUT, node + " to serve", () -> probe.unserved(node), List::isEmpty);
+            Eventually.until(TIMEOUT, node + " to serve", () -> probe.unserved(node), List::isEmpty);
             awaitReadiness(node, true);
         }
         awaitUnderTraffic(
                 "n1",
                 report -> report.findings(NODE_IMPAIRED).isEmpty()
                         && report.findings(HTTP_BLOCKED).isEmpty());
-        leader = Await.until(TIMEOUT, "leaders", () -> leaders("n1"), cluster.names()::containsAll)
+        leader = Eventually.until(TIMEOUT, "leaders", () -> leaders("n1"), cluster.names()::containsAll)
                 .getFirst();
         follower = cluster.namesWithout(leader).getFirst();
     }
@@ -128,7 +128,7 @@ abstract class ImpairedNodeContract {
         Files.deleteIfExists(rotated);
         Files.createDirectory(rotated);
         try {
-            Await.until(
+            Eventually.until(
                     TIMEOUT,
                     "a failed rotation",
                     () -> probe.unserved(leader),
@@ -144,7 +144,7 @@ abstract class ImpairedNodeContract {
     @Test
     void leaderWithAHungDiskIsReplacedAndTheLockOfADeadClientExpires() throws Exception {
         var lock = Map.of("owner", "dead", "ttl", "20s");
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 "a lock",
                 () -> http.post(follower, "/api/v1/locks/dead/acquire", lock, "dead"),
@@ -152,7 +152,7 @@ abstract class ImpairedNodeContract {
         whileStalled(leader, Duration.ofMinutes(8), () -> {
             assertIsAvoided(leader, NODE_IMPAIRED, "stalled disk");
             awaitReadiness(leader, false);
-            Await.until(
+            Eventually.until(
                     TIMEOUT,
                     "the lock to expire",
                     () -> http.get(follower, "/api/v1/locks/dead"),
@@ -190,7 +190,7 @@ abstract class ImpairedNodeContract {
 
     /** Checks the service through these nodes, whichever node leads. */
     void awaitService(List<String> nodes) {
-        nodes.forEach(node -> Await.until(TIMEOUT, node + " to serve", () -> probe.unserved(node), List::isEmpty));
+        nodes.forEach(node -> Eventually.until(TIMEOUT, node + " to serve", () -> probe.unserved(node), List::isEmpty));
     }
 
     void assertIsAvoided(String node, FindingCode code, String cause) {
@@ -201,7 +201,7 @@ abstract class ImpairedNodeContract {
                 report -> report.find(code, "node " + node)
                         .filter(finding -> finding.summary().contains(cause))
                         .isPresent());
-        Await.until(TIMEOUT, "other leaders", () -> leaders(healthy.getFirst()), healthy::containsAll);
+        Eventually.until(TIMEOUT, "other leaders", () -> leaders(healthy.getFirst()), healthy::containsAll);
         awaitService(healthy);
         new SpeedBound("reaction to " + cause, Duration.ofSeconds(cause.contains("slow") ? 30 : 15))
                 .check(Duration.ofNanos(System.nanoTime() - start));
@@ -217,7 +217,7 @@ abstract class ImpairedNodeContract {
     }
 
     void awaitReadiness(String node, boolean isReady) {
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 node + " to be " + (isReady ? "ready" : "unready"),
                 () -> probe.isReady(node),

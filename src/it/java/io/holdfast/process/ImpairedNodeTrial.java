@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.diagnosis.FindingCode;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClientAccess;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.PacketFirewall;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.WallClocks;
 import io.holdfast.testing.Authority;
+import io.holdfast.testing.Eventually;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -196,7 +196,7 @@ class ImpairedNodeTrial extends ImpairedNodeContract {
                         "file:" + foreign.certificate(follower),
                         "spring.ssl.bundle.pem.node.keystore.private-key",
                         "file:" + foreign.key(follower)));
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 "a rejected connection",
                 () -> cluster.logs(leader),
@@ -209,7 +209,7 @@ class ImpairedNodeTrial extends ImpairedNodeContract {
     void followerWithAnotherSecretIsNamedButLetsARolloutContinue() {
         cluster.stop(follower);
         cluster.start(follower, Map.of("holdfast.security.cluster-secret", "b".repeat(64)));
-        Await.until(TIMEOUT, "its verdict", () -> cluster.logs(follower), log -> log.contains("cluster secret"));
+        Eventually.until(TIMEOUT, "its verdict", () -> cluster.logs(follower), log -> log.contains("cluster secret"));
 
         assertIsAvoided(follower, NODE_IMPAIRED, "secret");
         awaitReadiness(follower, true);

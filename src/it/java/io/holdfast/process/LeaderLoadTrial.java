@@ -2,12 +2,12 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.RetryingClient;
 import io.holdfast.placement.LeaderLoads;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.GroupWriters;
 import java.time.Duration;
 import java.util.Collections;
@@ -38,7 +38,7 @@ class LeaderLoadTrial {
                 var writers = new GroupWriters(client, GROUPS, INTERVAL, cluster.names())) {
             // The first leaders are elected at random, and then hand over.
             Thread.sleep(Duration.ofSeconds(30));
-            var before = Await.until(
+            var before = Eventually.until(
                     WINDOW,
                     "two data groups on each node",
                     () -> ofDataGroups(client, "leader"),
@@ -51,7 +51,7 @@ class LeaderLoadTrial {
                 writers.startSender(second);
             }
 
-            var after = Await.until(
+            var after = Eventually.until(
                     WINDOW,
                     "the busy groups to have different leaders",
                     () -> ofDataGroups(client, "leader"),

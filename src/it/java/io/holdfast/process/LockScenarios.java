@@ -6,8 +6,8 @@ import static io.holdfast.diagnosis.FindingCode.LOCK_HELD_LONG;
 import static io.holdfast.diagnosis.FindingCode.LOCK_WAITERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.lock.LockLimits;
+import io.holdfast.testing.Eventually;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -120,7 +120,7 @@ final class LockScenarios {
                         "lock", operation.get("lock"),
                         "acquire", operation.get("acquire")))
                 .gather(Gatherers.windowFixed(BATCH_MAX))
-                .forEach(batch -> Await.until(
+                .forEach(batch -> Eventually.until(
                         ClusterUser.TIMEOUT,
                         "a batch of locks to be applied",
                         () -> user.post("/locks/batch", Map.of("operations", batch)),

@@ -3,12 +3,12 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.Links;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.RetryingClient;
+import io.holdfast.testing.Eventually;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +70,6 @@ class LongLinksIT {
 
     private static JsonNode awaitEvent(RetryingClient api, String node, String since, String type, String name) {
         var path = "/events?wait=5s&since=" + since + "&types=" + type + "&prefix=" + name;
-        return Await.until(TIMEOUT, type, () -> api.get(node, path).at("/events/0"), JsonNode::isObject);
+        return Eventually.until(TIMEOUT, type, () -> api.get(node, path).at("/events/0"), JsonNode::isObject);
     }
 }

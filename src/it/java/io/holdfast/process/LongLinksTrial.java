@@ -3,7 +3,6 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.Fault;
@@ -13,6 +12,7 @@ import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply.Answered;
 import io.holdfast.harness.RetryingClient;
 import io.holdfast.testing.Authority;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.CacheWorkload;
 import io.holdfast.workload.LockWorkload;
 import io.holdfast.workload.SharedFault;
@@ -77,7 +77,7 @@ class LongLinksTrial {
             api.put("n1", "/cluster/placement", Map.of("leaderRegions", List.of("near")));
             api.put("n1", "/caches/trial", Map.of());
             measure("warm-up", CLIENTS, 200, () -> write(api));
-            Await.until(
+            Eventually.until(
                     TIMEOUT,
                     "near leaders",
                     () -> api.get("n1", "/cluster").path("groups").findValuesAsString("leader"),
@@ -181,7 +181,7 @@ class LongLinksTrial {
 
     private static void awaitRoundTrips(RetryingClient api) {
         for (var node : NODES) {
-            var links = Await.until(
+            var links = Eventually.until(
                     TIMEOUT,
                     "round trips",
                     () -> api.get(node, "/cluster").path("links"),

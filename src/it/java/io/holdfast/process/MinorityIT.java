@@ -9,12 +9,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.diagnosis.DiagnosisProbe;
 import io.holdfast.diagnosis.FindingScenario;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.Links;
 import io.holdfast.harness.OnSharedCluster;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.linearizability.HoldMode;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.HeldLocks;
 import io.holdfast.workload.LockAnswer;
 import io.holdfast.workload.LockAnswer.Unavailable;
@@ -94,7 +94,7 @@ class MinorityIT {
         assertTellsNothingUntilHealed("follower", follower, () -> {
             cluster.isolate(follower);
             assertDiagnosisLacksThePeers(diagnosis, "as the peers become unreachable");
-            Await.until(
+            Eventually.until(
                     OUTCOME_TIMEOUT,
                     follower + " to notice",
                     () -> cluster.view(follower).leader(),

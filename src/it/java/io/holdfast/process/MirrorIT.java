@@ -7,12 +7,12 @@ import static io.lettuce.core.protocol.CommandType.XRANGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.diagnosis.FindingScenario;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply.Answered;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.NeedsRedis;
 import io.holdfast.testing.RedisServer;
 import io.holdfast.workload.QueueJobs;
@@ -88,7 +88,7 @@ class MirrorIT {
         redis.start();
         left.addAll(jobs.send(1));
         int expected = left.size();
-        Await.until(TIMEOUT, expected + " messages to be mirrored", this::mirrored, count -> count == expected);
+        Eventually.until(TIMEOUT, expected + " messages to be mirrored", this::mirrored, count -> count == expected);
         operator.awaitGone(REDIS_UNAVAILABLE, MIRROR);
         long token = token("before");
 
@@ -101,15 +101,15 @@ class MirrorIT {
         assertThat(jobs.decided(key -> http.post("n2", QUEUE + "/receive", Map.of(), key))
                         .status())
                 .isEqualTo(404);
-        Await.until(TIMEOUT, "the mirror to be another cluster's", () -> state("n1"), "foreign"::equals);
+        Eventually.until(TIMEOUT, "the mirror to be another cluster's", () -> state("n1"), "foreign"::equals);
         operator.awaitFinding(MIRROR_FOREIGN, MIRROR, "holdfast mirror restore");
         restoreAfterAnAbortedAttempt();
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 "a node to have restored " + left.size(),
                 () -> cluster.names().stream().mapToLong(this::restored).max().orElse(0),
                 messages -> messages == left.size());
-        Await.until(TIMEOUT, "the mirror to be active", () -> state("n1"), "keeping"::equals);
+        Eventually.until(TIMEOUT, "the mirror to be active", () -> state("n1"), "keeping"::equals);
         operator.awaitGone(MIRROR_INCOMPLETE, MIRROR);
         assertThat(token("after")).isGreaterThan(token);
         assertThat(new TreeSet<>(jobs.receive(Integer.MAX_VALUE))).isEqualTo(left);

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.diagnosis.DiagnosisProbe;
 import io.holdfast.diagnosis.FindingScenario;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.Claimant;
 import io.holdfast.harness.ClientAccess;
 import io.holdfast.harness.ClusterPlan;
@@ -14,6 +13,7 @@ import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.RetryingClient;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.ServiceProbe;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -110,11 +110,11 @@ class NameClaimIT {
         cluster.stop(node);
         try (var moved = cluster.startCopy(node, cluster.dataDirectory(node), Map.of());
                 var http = new HttpApi(_ -> ClientAccess.OPEN.at(moved.httpPort()), TIMEOUT)) {
-            Await.until(
+            Eventually.until(
                     TIMEOUT, "the moved node to be ready", () -> http.get(node, "/readyz"), ServiceProbe::isSuccess);
             var newPort = Integer.toString(moved.httpPort());
             for (var other : others) {
-                Await.until(
+                Eventually.until(
                         TIMEOUT,
                         "the new address",
                         () -> identitiesAt(other).get(node),
@@ -135,7 +135,7 @@ class NameClaimIT {
             cluster.awaitExit(node, TIMEOUT);
             new Claimant(cluster.node(node)).assertRefused();
             others.forEach(other -> assertThat(identitiesAt(other)).isEqualTo(afterMove));
-            Await.until(
+            Eventually.until(
                     TIMEOUT,
                     "the moved node to serve",
                     () -> http.post(
@@ -150,7 +150,7 @@ class NameClaimIT {
 
     private static void assertRefused(Claimant claimant) {
         try (claimant) {
-            Await.until(TIMEOUT, "the second claimant to exit", claimant::exitCode, code -> {
+            Eventually.until(TIMEOUT, "the second claimant to exit", claimant::exitCode, code -> {
                 assertThat(cluster.names()).as("the nodes of the cluster").allMatch(cluster::isRunning, "is running");
                 return code.isPresent();
             });

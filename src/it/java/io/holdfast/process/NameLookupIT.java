@@ -3,13 +3,13 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Lane;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.NameService;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply.Answered;
 import io.holdfast.harness.RetryingClient;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.SpeedBound;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -82,7 +82,7 @@ class NameLookupIT {
                 assertThat(client.send(forwarded.build(), HttpResponse.BodyHandlers.ofString())
                                 .statusCode())
                         .isEqualTo(201);
-                Await.until(
+                Eventually.until(
                         TIMEOUT,
                         "a warning",
                         () -> cluster.logs(node).contains("does not resolve"),

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.fixture.Lane;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.Fault;
@@ -13,6 +12,7 @@ import io.holdfast.harness.NodeLogFiles;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.RetryingClient;
 import io.holdfast.harness.Uplink;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.CacheWorkload;
 import io.holdfast.workload.LockWorkload;
 import io.holdfast.workload.QueueWorkload;
@@ -85,7 +85,7 @@ class NetworkFaultsIT {
     /** Waits until the data group has kept its leader for longer than the balancer needs to transfer leadership. */
     private static JsonNode settledDataGroup() {
         var seen = new AtomicReference<>(Map.entry(-1L, 0L));
-        return Await.until(TIMEOUT, "a steady leader", () -> dataGroup("n1"), group -> {
+        return Eventually.until(TIMEOUT, "a steady leader", () -> dataGroup("n1"), group -> {
             if (group.path("term").asLong() != seen.get().getKey()
                     || group.path("leader").isNull()) {
                 seen.set(Map.entry(group.path("term").asLong(), System.nanoTime()));
@@ -145,11 +145,12 @@ class NetworkFaultsIT {
         }
         limitAllLinks();
         cluster.start(followers.getFirst());
-        Await.until(TIMEOUT, "the transfer to begin", () -> isReceiving(followers.getFirst()), Boolean::booleanValue);
+        Eventually.until(
+                TIMEOUT, "the transfer to begin", () -> isReceiving(followers.getFirst()), Boolean::booleanValue);
         began = System.nanoTime();
         cluster.kill(followers.getLast());
 
-        Await.until(
+        Eventually.until(
                 TIMEOUT, "the snapshot to arrive", () -> isReceiving(followers.getFirst()), receiving -> !receiving);
         System.out.printf(
                 "MEASURED a snapshot of %d MB at %d Mbit/s: %d ms%n",

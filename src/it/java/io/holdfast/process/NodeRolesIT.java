@@ -4,12 +4,12 @@ import static io.holdfast.harness.RoleCluster.API;
 import static io.holdfast.harness.RoleCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClientAccess;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.RoleCluster;
+import io.holdfast.testing.Eventually;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -121,7 +121,7 @@ class NodeRolesIT {
             var entry = "/caches/c/entries/k" + value % 4;
             cluster.put("d1", entry, Map.of("v", value));
             assertThat(cluster.get("e1", entry).path("v").asInt()).isEqualTo(value);
-            Await.until(
+            Eventually.until(
                     TIMEOUT,
                     "a hit",
                     () -> send(request("e1", API + entry))
@@ -142,7 +142,7 @@ class NodeRolesIT {
             assertThat(status.get()).isEqualTo(200);
             RoleCluster.succeed(key -> cluster.http()
                     .delete("n1", API + "/keys/" + created.path("key").asString(), key));
-            Await.until(TIMEOUT, "the key to be rejected", status, code -> code == 401);
+            Eventually.until(TIMEOUT, "the key to be rejected", status, code -> code == 401);
         }
     }
 
@@ -210,7 +210,7 @@ class NodeRolesIT {
     }
 
     private static HttpResponse<String> send(HttpRequest.Builder request) {
-        return Await.until(
+        return Eventually.until(
                 TIMEOUT,
                 "a definite response",
                 () -> client.sendAsync(request.build(), BodyHandlers.ofString()).join(),

@@ -2,12 +2,12 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply;
 import io.holdfast.harness.RetryingClient;
+import io.holdfast.testing.Eventually;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -50,7 +50,7 @@ class OutageIT {
             cluster.start("n1");
             cluster.awaitReady();
 
-            var entry = (Reply.Answered) Await.until(
+            var entry = (Reply.Answered) Eventually.until(
                     Duration.ofSeconds(30),
                     "a response",
                     () -> api.once().get("n1", "/api/v1/caches/tokens/entries/one"),

@@ -2,7 +2,6 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.HttpApi;
@@ -12,6 +11,7 @@ import io.holdfast.harness.RetryingClient;
 import io.holdfast.harness.ServiceGap;
 import io.holdfast.harness.Stalls;
 import io.holdfast.placement.Placement;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.JvmTuning;
 import io.holdfast.workload.BulkLocks;
 import io.holdfast.workload.RequestFlood;
@@ -108,7 +108,7 @@ class OverloadTrial {
      */
     private static void awaitBalancedLeaders() {
         var preferred = Placement.onAll(DATA_GROUPS, cluster.names()).leaders();
-        Await.until(
+        Eventually.until(
                 Duration.ofMinutes(2), "the leaders " + preferred, OverloadTrial::dataGroupLeaders, preferred::equals);
     }
 

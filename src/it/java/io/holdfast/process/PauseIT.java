@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.diagnosis.DiagnosisProbe;
 import io.holdfast.diagnosis.FindingScenario;
 import io.holdfast.fixture.Lane;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.OnSharedCluster;
 import io.holdfast.harness.ProcessCluster;
@@ -15,6 +14,7 @@ import io.holdfast.harness.Reply;
 import io.holdfast.harness.Reply.Answered;
 import io.holdfast.harness.ServiceGap;
 import io.holdfast.harness.Stalls;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.HeldLocks;
 import io.holdfast.workload.LocksApi;
 import java.time.Duration;
@@ -99,7 +99,7 @@ class PauseIT {
             var diagnosis = new DiagnosisProbe(patient, leader);
 
             // On a busy machine, the node may count as down before the first report is complete.
-            var first = Await.until(
+            var first = Eventually.until(
                     TIMEOUT,
                     "a report before " + frozen + " counts as down",
                     () -> {
@@ -178,7 +178,7 @@ class PauseIT {
     private static Duration timeHeld(String lock, Supplier<Map<String, String>> request) {
         long asked = System.nanoTime();
         acquire(lock, request.get());
-        Await.until(
+        Eventually.until(
                 LEASE.plus(LATE_MAX).plus(TIMEOUT),
                 lock + " to be free",
                 () -> inspect(lock).body().path("state").asString(),
@@ -187,7 +187,7 @@ class PauseIT {
     }
 
     private static void awaitHeld(String lock) {
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 lock + " to be held",
                 () -> inspect(lock).body().path("state").asString(),
@@ -216,7 +216,7 @@ class PauseIT {
     private static Answered decided(Function<String, Reply> attempt) {
         var turn = new AtomicInteger();
         var nodes = cluster.names();
-        return (Answered) Await.until(
+        return (Answered) Eventually.until(
                 TIMEOUT,
                 "an answer",
                 () -> attempt.apply(nodes.get(turn.getAndIncrement() % nodes.size())),

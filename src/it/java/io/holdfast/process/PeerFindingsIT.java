@@ -12,7 +12,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.holdfast.diagnosis.DiagnosisProbe;
 import io.holdfast.diagnosis.FindingScenario;
 import io.holdfast.fixture.Lane;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClientAccess;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
@@ -20,6 +19,7 @@ import io.holdfast.harness.Links;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.RoleCluster;
 import io.holdfast.harness.Uplink;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.BulkEntries;
 import java.util.Map;
 import java.util.TreeMap;
@@ -79,7 +79,8 @@ class PeerFindingsIT {
 
         var report = at("n1").awaitReportWith(NODE_NOT_FOLLOWING, "node n4");
         assertThat(report.find(NODE_NOT_FOLLOWING, "node n5")).isEmpty();
-        Await.until(RoleCluster.TIMEOUT, "the cause", () -> cluster.logs("n4"), log -> log.contains("before it votes"));
+        Eventually.until(
+                RoleCluster.TIMEOUT, "the cause", () -> cluster.logs("n4"), log -> log.contains("before it votes"));
 
         cluster.start("n5");
         at("n1").awaitGone(NODE_NOT_FOLLOWING);
@@ -113,7 +114,7 @@ class PeerFindingsIT {
     @Test
     @FindingScenario({LEADER_CHANGES, NODE_LAGGING})
     void effectsOfAnUnreliableNetworkAreReportedUntilItIsRepaired() {
-        Await.until(
+        Eventually.until(
                 RoleCluster.TIMEOUT,
                 "the leader changes to be reported",
                 () -> at(deposeLeader()).report(),

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import io.holdfast.fixture.Lane;
-import io.holdfast.harness.Await;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
 import io.holdfast.web.Http;
@@ -83,10 +82,10 @@ class PlainJarIT {
         var process =
                 start("--server.port=" + port, "--holdfast.node.peer-port=" + Ports.free(), "--holdfast.data-groups=1");
         try {
-            Await.until(
+            Eventually.until(
                     TIMEOUT, "the URLs", () -> read("output"), text -> text.contains("console=") || !process.isAlive());
             var http = new Http(port);
-            Await.until(
+            Eventually.until(
                     TIMEOUT,
                     "a session",
                     () -> http.post("/api/v1/sessions", "{}").status(),

@@ -3,7 +3,6 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Lane;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.DiskImage;
 import io.holdfast.harness.FailureArtifacts;
@@ -12,6 +11,7 @@ import io.holdfast.harness.NodeDisks;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.VoteRequest;
 import io.holdfast.linearizability.HoldMode;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.HeldLocks;
 import io.holdfast.workload.LockAnswer;
 import io.holdfast.workload.LockKeepers;
@@ -132,7 +132,8 @@ class PowerCutIT {
         }
         var request = new VoteRequest(UUID.fromString(group.getFileName().toString()), leader, term);
 
-        Await.until(LOAD_TIMEOUT, voter + " to vote", () -> request.isGrantedBy(cluster, voter), granted -> granted);
+        Eventually.until(
+                LOAD_TIMEOUT, voter + " to vote", () -> request.isGrantedBy(cluster, voter), granted -> granted);
         cutDisks(List.of(voter));
         killAndRestore(List.of(voter));
         var kept = Files.readAllLines(group.resolve("current/raft-meta"));

@@ -11,7 +11,7 @@ import static io.holdfast.diagnosis.FindingCode.QUEUE_FULL;
 import static io.holdfast.diagnosis.FindingCode.QUEUE_PAUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
+import io.holdfast.testing.Eventually;
 import java.util.Map;
 
 /** Causes and repairs the findings about queues. Where a remedy says that consumers do not help, one is running. */
@@ -139,7 +139,7 @@ final class QueueScenarios {
         queue.define(Map.of());
         queue.send(1, Map.of("body", 1, "group", "postponed", "delay", "1h"));
         queue.send(1, "postponed");
-        Await.until(
+        Eventually.until(
                 ClusterUser.TIMEOUT,
                 "the postponed group to be older than the threshold",
                 () -> queue.user().get(queue.path() + "/groups"),

@@ -16,7 +16,6 @@ import io.holdfast.diagnosis.DiagnosisProbe;
 import io.holdfast.diagnosis.DiagnosisReport;
 import io.holdfast.diagnosis.FindingScenario;
 import io.holdfast.fixture.Lane;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClientAccess;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.Links;
@@ -25,6 +24,7 @@ import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply.Answered;
 import io.holdfast.harness.RoleCluster;
 import io.holdfast.harness.Uplink;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.BulkEntries;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -138,7 +138,7 @@ class ReplicaFindingsIT {
         api.join("s1", "auto");
         api.join("e1", "edge");
         cluster.awaitReady();
-        Await.until(
+        Eventually.until(
                 RoleCluster.TIMEOUT,
                 "a node of each kind",
                 () -> api.standings("n1").values(),
@@ -189,7 +189,7 @@ class ReplicaFindingsIT {
 
     /** Waits for this status in the health details, and for the gauge. */
     private static void awaitPublished(String node, String status, Predicate<Map<String, Long>> isWanted) {
-        Await.until(
+        Eventually.until(
                 RoleCluster.TIMEOUT,
                 "the health details of " + node + " to be " + status,
                 () -> api.http().get(node, "/actuator/health"),
@@ -198,7 +198,7 @@ class ReplicaFindingsIT {
                                 .at("/components/diagnosis/details/status")
                                 .asString("")
                                 .equals(status));
-        Await.until(RoleCluster.TIMEOUT, "the gauge of " + node, () -> gauge(node), isWanted);
+        Eventually.until(RoleCluster.TIMEOUT, "the gauge of " + node, () -> gauge(node), isWanted);
     }
 
     /** The positive values of {@code holdfast_findings} by code, without notes. */

@@ -9,7 +9,6 @@ import io.holdfast.core.FeatureBound;
 import io.holdfast.diagnosis.DiagnosisProbe;
 import io.holdfast.diagnosis.FindingScenario;
 import io.holdfast.fixture.Lane;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.CriticalFindings;
 import io.holdfast.harness.FailureArtifacts;
@@ -19,6 +18,7 @@ import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.RetryingClient;
 import io.holdfast.harness.ServiceGap;
 import io.holdfast.harness.Stalls;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.SpeedBound;
 import io.holdfast.workload.MixedLoad;
 import java.io.IOException;
@@ -97,7 +97,7 @@ class RollingUpgradeIT {
             System.out.printf("upgrade: %s%n", load);
             GAP.check(gap);
             assertThat(load.failures().keySet()).noneMatch(failure -> failure.contains("this version"));
-            Await.until(
+            Eventually.until(
                     TIMEOUT,
                     "the feature level of this build",
                     () -> api.get("n1", "/cluster").path("featureLevel").asInt(),
@@ -120,7 +120,7 @@ class RollingUpgradeIT {
             return;
         }
         var diagnosis = new DiagnosisProbe(api.once(), upgraded);
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 "the nodes of both versions to contribute to the diagnosis",
                 () -> diagnosis.awaitReportWith(UPGRADE_UNFINISHED, "cluster").missing(),
@@ -158,7 +158,7 @@ class RollingUpgradeIT {
                 .collect(toMap(
                         check -> check.path("group").asString(),
                         check -> check.path("id").asLong()));
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 "all full checks to match",
                 () -> api.get(node, "/cluster")

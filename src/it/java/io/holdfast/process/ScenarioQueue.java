@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.diagnosis.DiagnosisReport.Item;
 import io.holdfast.diagnosis.FindingCode;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.HttpApi;
+import io.holdfast.testing.Eventually;
 import java.util.Collections;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
@@ -49,7 +49,7 @@ record ScenarioQueue(ClusterUser user, String name) {
     /** Receives a message, and leaves it in flight. */
     JsonNode receive() {
         var options = Map.of("wait", "5s", "visibility", "10m");
-        return Await.until(
+        return Eventually.until(
                 ClusterUser.TIMEOUT,
                 "a message of " + name,
                 () -> user.post(path() + "/receive", options).at("/messages/0"),

@@ -3,7 +3,6 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClientAccess;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
@@ -12,6 +11,7 @@ import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply;
 import io.holdfast.harness.Reply.Answered;
 import io.holdfast.testing.Authority;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.MixedLoad;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -158,7 +158,8 @@ class SecuredClusterIT {
             assertThat(status(() -> readers.get(follower, "/api/v1/sessions/" + session)))
                     .as("the session belongs to the caller, not to the forwarding node")
                     .isEqualTo(403);
-            var noted = Await.until(TIMEOUT, key + " in a trail", () -> trail(follower, key), line -> !line.isEmpty());
+            var noted =
+                    Eventually.until(TIMEOUT, key + " in a trail", () -> trail(follower, key), line -> !line.isEmpty());
             assertThat(noted)
                     .contains("\"principal\":\"billing\"")
                     .contains("\"key\":\"" + writersKeyId + "\"")
@@ -215,7 +216,7 @@ class SecuredClusterIT {
 
         cluster.join(NEWCOMER);
 
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 "the untrusted node to have tried all members",
                 () -> cluster.logs(NEWCOMER),
@@ -225,7 +226,7 @@ class SecuredClusterIT {
 
         Authority.of(authority.directory(), NEWCOMER + ",127.0.0.1");
         cluster.start(NEWCOMER);
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 "the trusted node to become a voter",
                 () -> standingAt(cluster.awaitLeader()),
@@ -269,7 +270,7 @@ class SecuredClusterIT {
 
     /** Retries, because on a busy machine the cluster is sometimes without a leader. */
     private static Answered answered(Supplier<Reply> request) {
-        return (Answered) Await.until(TIMEOUT, "an answer", request, Answered.class::isInstance);
+        return (Answered) Eventually.until(TIMEOUT, "an answer", request, Answered.class::isInstance);
     }
 
     private static int status(Supplier<Reply> request) {

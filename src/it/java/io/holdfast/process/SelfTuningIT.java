@@ -3,10 +3,10 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Lane;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.OnSharedCluster;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.RetryingClient;
+import io.holdfast.testing.Eventually;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,7 @@ class SelfTuningIT {
                 api.post(cluster.names().get(batch % 3), cache + "/entries/batch-put", Map.of("items", items));
             }
 
-            var stats = Await.until(
+            var stats = Eventually.until(
                     TIMEOUT,
                     "the cache to fit",
                     () -> api.get("n1", cache + "/stats"),
@@ -58,7 +58,7 @@ class SelfTuningIT {
             api.put("n1", "/queues/busy", Map.of());
 
             // Earlier tests may have been busier, until their requests leave the window.
-            var report = Await.until(
+            var report = Eventually.until(
                     TIMEOUT.multipliedBy(3),
                     "all lists to name the resources",
                     () -> {

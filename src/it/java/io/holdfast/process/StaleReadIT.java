@@ -3,7 +3,6 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Lane;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.OnSharedCluster;
 import io.holdfast.harness.ProcessCluster;
@@ -14,6 +13,7 @@ import io.holdfast.linearizability.LockInput;
 import io.holdfast.linearizability.LockOutput;
 import io.holdfast.linearizability.LockSpecification;
 import io.holdfast.linearizability.Verdict;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.LoadThrottle;
 import io.holdfast.workload.LockAnswer.Granted;
 import io.holdfast.workload.LockAnswer.Released;
@@ -82,7 +82,7 @@ class StaleReadIT {
                 lockHistory.write(successor);
             }
             cluster.awaitReady(old);
-            Await.until(
+            Eventually.until(
                     TIMEOUT, "reads from " + old, lockHistory.answered::get, count -> count > answeredBefore + READERS);
             lockHistory.stop();
 
@@ -95,7 +95,7 @@ class StaleReadIT {
 
     private static void pass(Duration time) {
         long end = System.nanoTime() + time.toNanos();
-        Await.until(TIMEOUT, "time to pass", System::nanoTime, now -> now > end);
+        Eventually.until(TIMEOUT, "time to pass", System::nanoTime, now -> now > end);
     }
 
     /** The history of one lock: writes through the current leader, and concurrent reads from the old one. */

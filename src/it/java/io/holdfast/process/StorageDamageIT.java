@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.diagnosis.DiagnosisProbe;
 import io.holdfast.diagnosis.FindingScenario;
 import io.holdfast.fixture.Lane;
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.HttpApi;
@@ -16,6 +15,7 @@ import io.holdfast.harness.Node;
 import io.holdfast.harness.NodeLogFiles;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.RaftView;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.HeldLocks;
 import io.holdfast.workload.LocksApi;
 import java.io.IOException;
@@ -144,7 +144,7 @@ class StorageDamageIT {
         NodeLogFiles.flipBit(segment, NodeLogFiles.records(segment).getLast().middle());
 
         cluster.start(follower);
-        var log = Await.until(
+        var log = Eventually.until(
                 START_TIMEOUT,
                 follower + " to find out that its disk is outdated",
                 () -> cluster.logs(follower),
@@ -232,7 +232,7 @@ class StorageDamageIT {
         cluster.wipe(follower);
 
         cluster.start(follower);
-        Await.until(
+        Eventually.until(
                 START_TIMEOUT,
                 follower + " to find out that it lost its disk",
                 () -> cluster.logs(follower),
@@ -243,14 +243,14 @@ class StorageDamageIT {
 
         assertThat(view.peer()).startsWith(follower + ".");
         // The node catches up fully before it becomes a voter.
-        var leader = Await.until(
+        var leader = Eventually.until(
                 START_TIMEOUT,
                 follower + " to be a member",
                 () -> cluster.view(cluster.awaitLeader()),
                 seen -> seen.peers().size() == 3
                         && seen.peers().stream().anyMatch(one -> one.peer().equals(view.peer())));
         assertThat(leader.peers()).extracting(RaftView.PeerView::peer).doesNotContain(follower);
-        Await.until(
+        Eventually.until(
                 START_TIMEOUT,
                 follower + " to know it",
                 () -> cluster.logs(follower),
@@ -276,7 +276,7 @@ class StorageDamageIT {
         cluster.start(follower);
         cluster.start(ignorant);
 
-        Await.until(START_TIMEOUT, "both nodes to respond", cluster::views, views -> views.size() == 2);
+        Eventually.until(START_TIMEOUT, "both nodes to respond", cluster::views, views -> views.size() == 2);
         assertNoLeaderFor(LEADERLESS);
         var diagnosis = new DiagnosisProbe(http, ignorant);
         var report = diagnosis.awaitReportWith(NO_LEADER, "raft-group coordination");
@@ -362,7 +362,7 @@ class StorageDamageIT {
     }
 
     private RaftView awaitCaughtUp(long index) {
-        return Await.until(
+        return Eventually.until(
                         REJOIN_TIMEOUT,
                         follower + " to have caught up",
                         () -> cluster.views().stream()

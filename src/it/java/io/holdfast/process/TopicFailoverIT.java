@@ -2,11 +2,11 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.OnSharedCluster;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.LoadPhases;
 import io.holdfast.workload.LoadThrottle;
 import io.holdfast.workload.RequestSender;
@@ -119,7 +119,7 @@ class TopicFailoverIT {
     }
 
     private void define(String queue, Map<String, ?> settings) {
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 queue + " to be subscribed",
                 () -> call((node, key) -> http.put(node, QUEUE + queue, settings, key)),

@@ -1,9 +1,9 @@
 package io.holdfast.process;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.OnSharedCluster;
 import io.holdfast.harness.ProcessCluster;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.SpeedBound;
 import io.holdfast.workload.HeldLocks;
 import io.holdfast.workload.LocksApi;
@@ -38,7 +38,7 @@ class VoterReturnIT {
 
             long committed = cluster.view(candidate).commitIndex();
             cluster.start(late);
-            Await.until(
+            Eventually.until(
                     Duration.ofSeconds(60),
                     late + " to take part again",
                     () -> cluster.logs(late),
@@ -53,7 +53,7 @@ class VoterReturnIT {
     /** The time until the candidate leads and commits beyond this index. */
     private static Duration timeToCommit(ProcessCluster cluster, String candidate, long index) {
         long begun = System.nanoTime();
-        Await.until(
+        Eventually.until(
                 Duration.ofSeconds(30),
                 candidate + " to commit as the leader",
                 () -> cluster.view(candidate),

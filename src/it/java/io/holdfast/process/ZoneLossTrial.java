@@ -2,11 +2,11 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.RetryingClient;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.GroupWriters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,7 +72,7 @@ class ZoneLossTrial {
                 cluster.names().stream().filter(node -> !zone.contains(node)).toList();
         writers.use(survivors);
         awaitSettled(client);
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 "a leader in " + zone,
                 () -> leaders(client),
@@ -102,7 +102,7 @@ class ZoneLossTrial {
     }
 
     private void awaitSettled(RetryingClient client) {
-        Await.until(
+        Eventually.until(
                 TIMEOUT,
                 "a balanced cluster that survives a zone",
                 () -> client.get(survivors.getFirst(), "/cluster"),

@@ -2,9 +2,9 @@ package io.holdfast.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.Reply.Answered;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.LockAnswer.Seen;
 import java.time.Duration;
 import java.util.List;
@@ -49,7 +49,7 @@ public final class BulkLocks {
     public void assertHeldAccordingTo(String node) {
         for (int number = 0; number < count; number += count / SAMPLE) {
             var name = name(number);
-            var told = Await.until(
+            var told = Eventually.until(
                     TIMEOUT, node + " to report " + name, () -> locks.inspect(node, name), Seen.class::isInstance);
             assertThat(((Seen) told).seen().holders()).as(name).containsOnlyKeys("hoarder");
         }

@@ -2,7 +2,6 @@ package io.holdfast.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply.Answered;
 import io.holdfast.harness.Reply.Unavailable;
@@ -17,6 +16,7 @@ import io.holdfast.linearizability.EntrySpecification.Written;
 import io.holdfast.linearizability.History;
 import io.holdfast.linearizability.LinearizabilityChecker;
 import io.holdfast.linearizability.Verdict;
+import io.holdfast.testing.Eventually;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Queue;
@@ -63,7 +63,7 @@ public final class CacheWorkload implements Workload {
         var run = "%s-%d".formatted(fault.name(), seed);
         path = "/api/v1/caches/" + run;
         try (var pool = new ClientPool(cluster, run, 0)) {
-            Await.until(
+            Eventually.until(
                     TIMEOUT,
                     path + " to exist",
                     () -> pool.http().put(cluster.names().getFirst(), path, Map.of(), run),
@@ -157,7 +157,7 @@ public final class CacheWorkload implements Workload {
         private void readEverything(String from) {
             for (int i = 0; i < KEYS; i++) {
                 var key = "k" + i;
-                Await.until(TIMEOUT, from + " to show " + key, () -> read(from, key), done -> done);
+                Eventually.until(TIMEOUT, from + " to show " + key, () -> read(from, key), done -> done);
             }
         }
 

@@ -2,10 +2,10 @@ package io.holdfast.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply.Answered;
+import io.holdfast.testing.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -234,7 +234,7 @@ public final class DeadlockWorkload implements Workload {
     }
 
     private static long found(HttpApi http, String node) {
-        var reply = (Answered) Await.until(
+        var reply = (Answered) Eventually.until(
                 READ_TIMEOUT,
                 node + " to count deadlocks",
                 () -> http.get(node, "/api/v1/deadlocks"),

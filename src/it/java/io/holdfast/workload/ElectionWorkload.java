@@ -2,12 +2,12 @@ package io.holdfast.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply.Answered;
 import io.holdfast.linearizability.TermAudit;
 import io.holdfast.linearizability.TermAudit.ObservedState;
+import io.holdfast.testing.Eventually;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -243,7 +243,7 @@ public final class ElectionWorkload implements Workload {
     private void assertNobodyIsLeft(HttpApi http) {
         for (var node : cluster.names()) {
             for (var election : audits.keySet()) {
-                var seen = (Answered) Await.until(
+                var seen = (Answered) Eventually.until(
                         READ_TIMEOUT,
                         node + " to report " + election,
                         () -> http.get(node, path(election)),

@@ -2,10 +2,10 @@ package io.holdfast.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.linearizability.HoldMode;
 import io.holdfast.linearizability.LockOutput;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.LockAnswer.Granted;
 import io.holdfast.workload.LockAnswer.Seen;
 import io.holdfast.workload.LocksApi.AcquireRequest;
@@ -62,7 +62,7 @@ public final class HeldLocks {
     /** Asserts, with linearizable reads on this node, that the owner holds each lock once with its original token. */
     public void assertAllReportedBy(String node) {
         tokens.forEach((lock, token) -> {
-            var told = Await.until(
+            var told = Eventually.until(
                     TIMEOUT, node + " to report " + lock, () -> locks.inspect(node, lock), Seen.class::isInstance);
             assertThat(told)
                     .as("%s at %s", lock, node)

@@ -1,8 +1,8 @@
 package io.holdfast.workload;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.Reply;
 import io.holdfast.harness.Reply.Answered;
+import io.holdfast.testing.Eventually;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,7 @@ public final class LoadPhases {
         var phase = new Phase(nodes);
         current = phase;
         try {
-            Await.until(limit, goal, phase::toString, _ -> {
+            Eventually.until(limit, goal, phase::toString, _ -> {
                 checkClients.run();
                 return phase.hasReached(operations, successes) && phase.totalSuccesses() >= totalSuccesses;
             });

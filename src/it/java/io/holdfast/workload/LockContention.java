@@ -2,7 +2,6 @@ package io.holdfast.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.linearizability.FencedResource;
@@ -13,6 +12,7 @@ import io.holdfast.linearizability.LockOutput;
 import io.holdfast.linearizability.LockSpecification;
 import io.holdfast.linearizability.Operation;
 import io.holdfast.linearizability.Verdict;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.LockAnswer.Seen;
 import io.holdfast.workload.LockContender.SharedState;
 import java.time.Duration;
@@ -120,7 +120,7 @@ final class LockContention implements AutoCloseable {
             reader++;
             for (var lock : sharedState.names()) {
                 var invocation = sharedState.history().invoke(reader, new LockInput.Inspect(lock));
-                var answer = Await.until(
+                var answer = Eventually.until(
                         READ_TIMEOUT,
                         node + " to report " + lock,
                         () -> sharedState.locks().inspect(node, lock),

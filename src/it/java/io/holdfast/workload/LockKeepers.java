@@ -2,8 +2,8 @@ package io.holdfast.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.ProcessCluster;
+import io.holdfast.testing.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +48,7 @@ public final class LockKeepers implements AutoCloseable {
     }
 
     public void awaitLocks(int count) {
-        Await.until(TIMEOUT, count + " locks", taken::get, held -> held >= count || !failures.isEmpty());
+        Eventually.until(TIMEOUT, count + " locks", taken::get, held -> held >= count || !failures.isEmpty());
         assertThat(failures).isEmpty();
     }
 

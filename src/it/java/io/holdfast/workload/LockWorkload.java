@@ -2,12 +2,12 @@ package io.holdfast.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.Fault;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.linearizability.HoldMode;
 import io.holdfast.linearizability.Verdict;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.LockAnswer.Granted;
 import io.holdfast.workload.LocksApi.AcquireRequest;
 import java.time.Duration;
@@ -67,7 +67,7 @@ public final class LockWorkload implements Workload {
             for (var node : cluster.names()) {
                 var request = new AcquireRequest(
                         run + "-after-" + node, null, "survivor", HoldMode.X, Duration.ZERO, Duration.ofSeconds(30));
-                Await.until(
+                Eventually.until(
                         RECOVERY_TIMEOUT,
                         node + " to serve again",
                         () -> locks.acquire(node, request, run + "-" + node),

@@ -2,7 +2,6 @@ package io.holdfast.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.Reply;
 import io.holdfast.harness.Reply.Answered;
@@ -10,6 +9,7 @@ import io.holdfast.harness.Reply.Unavailable;
 import io.holdfast.harness.Reply.Unknown;
 import io.holdfast.harness.ServiceGap;
 import io.holdfast.linearizability.QueueAudit;
+import io.holdfast.testing.Eventually;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -147,7 +147,7 @@ public final class MixedLoad implements AutoCloseable {
     public void conclude() {
         stop();
         var last = new Client(queue + "-last", 0);
-        Await.until(
+        Eventually.until(
                 STOP_TIMEOUT,
                 "all messages to be settled",
                 () -> {
@@ -295,7 +295,7 @@ public final class MixedLoad implements AutoCloseable {
 
         /** Checks that this node returns the last written state. */
         private void lookAt(String node) {
-            Await.until(
+            Eventually.until(
                     DECISION_TIMEOUT,
                     entry() + " at " + node + " to be " + value,
                     () -> http.get(node, entry()),

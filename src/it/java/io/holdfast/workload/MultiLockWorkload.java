@@ -2,13 +2,13 @@ package io.holdfast.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply.Answered;
 import io.holdfast.linearizability.GrantAudit;
 import io.holdfast.linearizability.GrantAudit.Part;
 import io.holdfast.linearizability.HoldMode;
+import io.holdfast.testing.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -203,7 +203,7 @@ public final class MultiLockWorkload implements Workload {
     }
 
     private static Answered read(HttpApi http, String node, String path) {
-        return (Answered) Await.until(
+        return (Answered) Eventually.until(
                 READ_TIMEOUT,
                 node + " to tell " + path,
                 () -> http.get(node, path),

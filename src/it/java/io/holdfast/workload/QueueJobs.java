@@ -2,10 +2,10 @@ package io.holdfast.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.Reply;
 import io.holdfast.harness.Reply.Answered;
+import io.holdfast.testing.Eventually;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public final class QueueJobs {
 
     private Answered decided(Function<String, Reply> request, Predicate<JsonNode> isFinal) {
         var key = "jobs-" + requests++;
-        return (Answered) Await.until(
+        return (Answered) Eventually.until(
                 TIMEOUT,
                 "an answer",
                 () -> request.apply(key),

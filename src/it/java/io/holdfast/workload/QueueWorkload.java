@@ -2,11 +2,11 @@ package io.holdfast.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply.Answered;
 import io.holdfast.linearizability.QueueAudit;
+import io.holdfast.testing.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -102,7 +102,7 @@ public final class QueueWorkload implements Workload {
 
     private void define(HttpApi http, String run) {
         var settings = Map.of("visibility", VISIBILITY.toSeconds() + "s", "backoff", "0s", "failuresMax", 1_000);
-        Await.until(
+        Eventually.until(
                 DRAIN_TIMEOUT,
                 path + " to exist",
                 () -> http.put(cluster.names().getFirst(), path, settings, run),
@@ -113,7 +113,7 @@ public final class QueueWorkload implements Workload {
     private void drain(ClientPool pool, String run) {
         var last = new Consumer(pool, run, CONSUMERS, new SplittableRandom(1));
         last.careful = true;
-        Await.until(
+        Eventually.until(
                 DRAIN_TIMEOUT,
                 "all messages to be settled",
                 () -> {

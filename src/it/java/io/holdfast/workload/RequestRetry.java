@@ -1,7 +1,7 @@
 package io.holdfast.workload;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.Reply.Answered;
+import io.holdfast.testing.Eventually;
 import io.holdfast.workload.LockAnswer.Unavailable;
 import io.holdfast.workload.LockAnswer.Unknown;
 import io.holdfast.workload.LockAnswer.Waiting;
@@ -36,7 +36,7 @@ public final class RequestRetry {
     public static String opened(LocksApi locks, List<String> nodes, String name, Duration ttl) {
         var key = name.substring(0, Math.min(name.length(), 60)) + "-" + System.nanoTime();
         var turn = new AtomicInteger();
-        var reply = Await.until(
+        var reply = Eventually.until(
                 SESSION_TIMEOUT,
                 "a session for " + name,
                 () -> locks.open(nodes.get(turn.getAndIncrement() % nodes.size()), name, ttl, key),

@@ -2,7 +2,7 @@ package io.holdfast.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
+import io.holdfast.testing.Eventually;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -50,7 +50,7 @@ public final class ScheduleAudit {
     public void check(Requests api) {
         var recently = Instant.now().minusSeconds(2);
         declare(api);
-        var state = Await.until(
+        var state = Eventually.until(
                 TIMEOUT,
                 "a recent message of " + schedule,
                 () -> api.get(schedule),

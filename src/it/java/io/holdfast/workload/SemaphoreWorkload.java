@@ -2,11 +2,11 @@ package io.holdfast.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.harness.Await;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply.Answered;
 import io.holdfast.linearizability.PermitAudit;
+import io.holdfast.testing.Eventually;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Queue;
@@ -73,7 +73,7 @@ public final class SemaphoreWorkload implements Workload {
 
     private void define(HttpApi http, String run) {
         var node = cluster.names().getFirst();
-        Await.until(
+        Eventually.until(
                 READ_TIMEOUT,
                 path + " to exist",
                 () -> http.put(node, path, Map.of("permits", SIZE), run),
@@ -138,7 +138,7 @@ public final class SemaphoreWorkload implements Workload {
 
     private void assertAllPermitsReturned(HttpApi http) {
         for (var node : cluster.names()) {
-            var seen = (Answered) Await.until(
+            var seen = (Answered) Eventually.until(
                     READ_TIMEOUT,
                     node + " to report " + path,
                     () -> http.get(node, path),
