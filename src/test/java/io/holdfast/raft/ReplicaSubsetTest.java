@@ -233,7 +233,10 @@ class ReplicaSubsetTest {
                 () -> isEven(cluster),
                 () -> cluster.running().stream()
                         .map(node -> node + " "
-                                + cluster.raftNode(node).clusterMembership().led() + " "
+                                + cluster.raftNode(node)
+                                        .clusterMembership()
+                                        .pong()
+                                        .led() + " "
                                 + cluster.node(node).view().groups().stream()
                                         .map(RaftGroupView::role)
                                         .toList())
@@ -274,7 +277,7 @@ class ReplicaSubsetTest {
     /** Returns the group's members as reported by its leader. */
     private static List<String> members(LocalCluster cluster, String name) {
         return cluster.running().stream()
-                .flatMap(node -> cluster.raftNode(node).clusterMembership().led().stream())
+                .flatMap(node -> cluster.raftNode(node).clusterMembership().pong().led().stream())
                 .filter(led -> led.group().equals(name))
                 .flatMap(led -> led.peers().stream())
                 .map(PeerDirectory::nodeOf)
