@@ -12,6 +12,11 @@ import io.holdfast.diagnosis.FindingSubject;
  */
 record Impairment(Cause cause, String detail, boolean isUnready) {
 
+    /** Whether the responses of the node arrive late or never. */
+    boolean isLate() {
+        return cause == Cause.SLOW_RESPONSES || cause == Cause.HTTP_TIMEOUT;
+    }
+
     Finding finding(String node) {
         var code = switch (cause) {
             case HTTP_BLOCKED, HTTP_TIMEOUT, HTTP_ERROR -> FindingCode.HTTP_BLOCKED;

@@ -86,7 +86,7 @@ final class ImpairmentRule {
 
     private Optional<Impairment> ownFault(String node, ServiceReport report) {
         long stall = report.stallMillis();
-        if (stallsAlone(node, report, ServiceReport::stallMillis)) {
+        if (!report.isPaused() && stallsAlone(node, report, ServiceReport::stallMillis)) {
             return impaired(
                     Cause.STALLED_DISK,
                     "a write has been waiting for " + Phrases.duration(stall),

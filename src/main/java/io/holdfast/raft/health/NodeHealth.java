@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -118,7 +119,7 @@ public final class NodeHealth {
         long extensionMillis = extension.next(own.portWaitMillis(), stepMillis);
         led.forEach(group -> group.leaderTasks().extendSessions(extensionMillis));
         if (handover.tick(verdicts, led.size(), nowMillis)) {
-            led.forEach(this::handOver);
+            led.forEach(group -> handOver(group, own.isPaused()));
         }
     }
 
@@ -144,6 +145,12 @@ public final class NodeHealth {
         var before = verdicts.get(self);
         var own = found.get(self);
         verdicts = found;
+        membership
+                .links()
+                .markSlow(found.entrySet().stream()
+                        .filter(verdict -> verdict.getValue().isLate())
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toSet()));
         if (own != null && (before == null || before.cause() != own.cause())) {
             LOG.warn("service=IMPAIRED cause={}: {}", own.cause(), own.describe(self));
         } else if (own == null && before != null) {
@@ -152,7 +159,11 @@ public final class NodeHealth {
         }
     }
 
-    private void handOver(LocalGroup group) {
+    private void handOver(LocalGroup group, boolean isPaused) {
+        if (isPaused && mayStepDown(group) && membership.hasWillingSuccessor(group)) {
+            stepDown(group);
+            return;
+        }
         var cause = Objects.requireNonNull(verdicts.get(self)).cause();
         // With a stalled disk, this node cannot store its vote for a successor.
         if (cause != Cause.STALLED_DISK || canOthersElect(group)) {
@@ -163,28 +174,36 @@ public final class NodeHealth {
                     .thenAccept(outcome -> {
                         if (outcome == LeadershipTransfer.Outcome.FAILED) {
                             handover.onFailure();
-                            if (reason == TransferReason.FAILED_SERVICE) {
+                            if (reason == TransferReason.FAILED_SERVICE && mayStepDown(group)) {
                                 stepDown(group);
                             }
                         }
-                    })
-                    .exceptionally(failure -> {
-                        LOG.warn("leadership group={} could not be given up: {}", group.name(), failure.getMessage());
-                        return null;
                     });
         }
     }
 
-    /** A transfer needs a new connection, which a node cannot open if its certificate has expired, for example. */
-    private void stepDown(LocalGroup group) {
+    private boolean mayStepDown(LocalGroup group) {
         var here = group.division();
-        if (here != null
+        return here != null
+                && !abandonedGroups.contains(group.name())
                 && 2 * membership.successors(group).size()
-                        > here.getRaftConf().getCurrentPeers().size()
-                && abandonedGroups.add(group.name())) {
-            LOG.warn("leadership group={} is given up, because it could not be handed over", group.name());
-            RatisServer.stepDown(here, STEP_DOWN_MILLIS);
-        }
+                        > here.getRaftConf().getCurrentPeers().size();
+    }
+
+    /**
+     * Lets the other members elect a leader. A transfer needs a new connection, which a node cannot open with an expired
+     * certificate, and which takes longer than an election if its process is repeatedly paused.
+     */
+    private void stepDown(LocalGroup group) {
+        abandonedGroups.add(group.name());
+        LOG.warn("leadership group={} is given up, because it cannot be handed over", group.name());
+        Thread.ofPlatform().daemon().name("step-down").start(() -> {
+            try {
+                RatisServer.stepDown(Objects.requireNonNull(group.division()), STEP_DOWN_MILLIS);
+            } catch (RuntimeException e) {
+                LOG.warn("leadership group={} could not be given up: {}", group.name(), e.getMessage());
+            }
+        });
     }
 
     /** Whether a majority makes progress without this node. */

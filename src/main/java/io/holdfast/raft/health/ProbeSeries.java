@@ -19,6 +19,9 @@ final class ProbeSeries {
     private static final int PROBES_PER_CONNECTION = 5;
     private static final int SAMPLES = 16;
 
+    /** Less than a quarter of the samples, so that a node is not slow after a single outage. */
+    private static final int SAMPLES_PER_OUTAGE = 2;
+
     private record Outcome(@Nullable Symptom failure, long millis) {}
 
     private final NodeProbe probe;
@@ -52,7 +55,7 @@ final class ProbeSeries {
                 addSample(outcome.millis() - expectedMillis);
             }
             pending = send();
-        } else if (isRunning) {
+        } else if (isRunning && failedRounds < SAMPLES_PER_OUTAGE) {
             // Otherwise the slowest responses would leave the fewest samples. A handshake doubles the round trips.
             long waitedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sentNanos);
             addSample(waitedMillis / (includesHandshake ? 2 : 1) - expectedMillis);

@@ -183,6 +183,12 @@ public final class ClusterMembership {
                 : leaderSelection().successors(led, links.reachability().declining());
     }
 
+    public boolean hasWillingSuccessor(LocalGroup group) {
+        return !successors(group).stream()
+                .map(PeerDirectory::nodeOf)
+                .allMatch(links.reachability().declining()::contains);
+    }
+
     public PeerLoadSurvey load() {
         return load;
     }

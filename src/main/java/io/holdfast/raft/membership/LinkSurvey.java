@@ -47,6 +47,7 @@ public final class LinkSurvey implements LeaderLinks {
 
     private volatile Reachability reachability = Reachability.UNRESTRICTED;
     private volatile Map<String, String> obstacles = Map.of();
+    private volatile Set<String> slowNodes = Set.of();
     private volatile @Nullable String isolation;
     private volatile @Nullable ServiceReport service;
 
@@ -90,6 +91,11 @@ public final class LinkSurvey implements LeaderLinks {
         service = own;
     }
 
+    /** See {@link Reachability#slow}. */
+    public void markSlow(Set<String> nodes) {
+        slowNodes = nodes;
+    }
+
     /** The latest measurements of the other running nodes, in a new map. */
     public Map<String, ServiceReport> serviceReports() {
         var reports = new HashMap<String, ServiceReport>();
@@ -123,7 +129,7 @@ public final class LinkSurvey implements LeaderLinks {
         // Reports expire after a round, so that newer ones can arrive first if this process has been paused.
         received.values().removeIf(one -> nowMillis - one.madeMillis() > REPORT_MILLIS_MAX);
         var before = reachability.current().blocked();
-        reachability = reachability.next(reports);
+        reachability = reachability.next(reports).withSlow(slowNodes);
         var matrix = reachability.current();
         if (!matrix.blocked().equals(before)) {
             logChange(matrix.blocked());

@@ -26,6 +26,10 @@ final class LeaderReachability {
             return Optional.empty();
         }
         boolean isServing = links.hasMajority(leader, group.nodes());
+        // The links of a slow node fail in turn, so no other leader would serve it for long.
+        if (isServing && view.links().affectsOnlySlowFollowers(leader)) {
+            return Optional.empty();
+        }
         var successors = view.leaderSelection().rankedSuccessors(group).stream()
                 .filter(peer -> links.hasMajority(peer.node(), group.nodes()))
                 .filter(peer -> !isServing
@@ -44,7 +48,7 @@ final class LeaderReachability {
 
     /** The nodes that balancing may choose: those that this rule would not move the leadership away from. */
     static List<String> balancingTargets(MembershipView view, LedGroup group) {
-        if (view.links().remembered().isEmpty()) {
+        if (view.links().affectsOnlySlowFollowers(group.leader())) {
             return group.nodes();
         }
         var candidates = candidates(view, group);

@@ -16,15 +16,20 @@ import java.util.Set;
  *
  * @param current the links that have been blocked for several rounds, and still are
  * @param declining the nodes that decline leadership
+ * @param slow the nodes that respond late or not at all over HTTP, as with packet loss
  * @param suspected for how many rounds each other link has been reported as blocked
  * @param remembered for how many more rounds each link counts as recently blocked, and needs no new confirmation
  */
 public record Reachability(
-        LinkMatrix current, Set<String> declining, Map<Link, Integer> suspected, Map<Link, Integer> remembered) {
+        LinkMatrix current,
+        Set<String> declining,
+        Set<String> slow,
+        Map<Link, Integer> suspected,
+        Map<Link, Integer> remembered) {
 
     /** No link is known to be blocked. */
     public static final Reachability UNRESTRICTED =
-            new Reachability(new LinkMatrix(Set.of(), Set.of()), Set.of(), Map.of(), Map.of());
+            new Reachability(new LinkMatrix(Set.of(), Set.of()), Set.of(), Set.of(), Map.of(), Map.of());
 
     /** When a node stops or starts, the reports about it disagree for a few rounds, although no link is blocked. */
     static final int ROUNDS_TO_CONFIRM = 4;
@@ -57,7 +62,21 @@ public record Reachability(
         blocked.forEach(link -> memory.put(link, ROUNDS_REMEMBERED));
         var declines = reports.stream().filter(LinkReport::declinesLeadership).map(LinkReport::node);
         return new Reachability(
-                new LinkMatrix(nodes, blocked), declines.collect(toSet()), Map.copyOf(suspects), Map.copyOf(memory));
+                new LinkMatrix(nodes, blocked),
+                declines.collect(toSet()),
+                slow,
+                Map.copyOf(suspects),
+                Map.copyOf(memory));
+    }
+
+    public Reachability withSlow(Set<String> nodes) {
+        return new Reachability(current, declining, nodes, suspected, remembered);
+    }
+
+    /** Whether each recently blocked link, if any, ends at a slow node other than this leader. */
+    boolean affectsOnlySlowFollowers(String leader) {
+        return remembered.keySet().stream()
+                .allMatch(link -> !slow.contains(leader) && (slow.contains(link.from()) || slow.contains(link.to())));
     }
 
     /** Whether a link from or to the node awaits confirmation. Such a node may be less connected than the matrix says. */

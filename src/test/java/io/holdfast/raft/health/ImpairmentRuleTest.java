@@ -208,7 +208,7 @@ class ImpairmentRuleTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SLOW_DISK", "HTTP_BLOCKED", "HTTP_TIMEOUT"})
+    @EnumSource(names = {"STALLED_DISK", "SLOW_DISK", "HTTP_BLOCKED", "HTTP_TIMEOUT"})
     void pausesOfAProcessAreNamedInsteadOfTheirEffects(Cause effect) {
         plant("n1", effect, create(1));
         nodes.get("n1").isPaused = true;

@@ -28,28 +28,22 @@ class ProbeSeriesTest {
     }
 
     @Test
-    void runningNodeIsSlowAndFailing() throws InterruptedException {
-        var result = afterFourRounds(true, 0);
+    void singleOutageIsAFailureButNoSlowness() throws InterruptedException {
+        var result = afterFourRounds(true);
 
         assertThat(result.failedRounds()).isEqualTo(4);
-        assertThat(result.delayMillis()).isPositive();
+        assertThat(result.delayMillis()).isZero();
     }
 
     @Test
     void pausedNodeIsNeitherSlowNorFailing() throws InterruptedException {
-        var result = afterFourRounds(false, 0);
+        var result = afterFourRounds(false);
 
         assertThat(result.failedRounds()).isZero();
         assertThat(result.delayMillis()).isZero();
     }
 
-    @Test
-    void busyNodeIsNotSlow() throws InterruptedException {
-        assertThat(afterFourRounds(true, Long.MAX_VALUE).delayMillis()).isZero();
-    }
-
-    private ServiceReport.ProbeResult afterFourRounds(boolean isRunning, long expectedMillis)
-            throws InterruptedException {
+    private ServiceReport.ProbeResult afterFourRounds(boolean isRunning) throws InterruptedException {
         var probe = mock(NodeProbe.class);
         when(probe.send(any(), anyBoolean())).thenAnswer(_ -> response.join());
         var series = new ProbeSeries(
@@ -61,8 +55,8 @@ class ProbeSeriesTest {
                         .self());
         Thread.sleep(10);
         for (int round = 1; round < 4; round++) {
-            series.round(isRunning, expectedMillis);
+            series.round(isRunning, 0);
         }
-        return series.round(isRunning, expectedMillis);
+        return series.round(isRunning, 0);
     }
 }

@@ -107,6 +107,25 @@ class LeaderReachabilityTest {
     }
 
     @Test
+    void linksOfASlowFollowerThatFailInTurnMoveNoLeader() {
+        Seeds.count(20).forEach(seed -> {
+            var cluster = new LinkedCluster(3, new Random(seed));
+            cluster.run(ROUNDS_TO_SETTLE);
+            var leader = cluster.coordinationLeader();
+            var lossy = leader.equals("n1") ? "n2" : "n1";
+            cluster.slow.add(lossy);
+
+            for (var link : cluster.links()) {
+                if (link.from().equals(lossy)) {
+                    cluster.block(Set.of(link));
+                    cluster.run(2 * Reachability.ROUNDS_REMEMBERED);
+                    assertThat(cluster.coordinationLeader()).as("%s", cluster).isEqualTo(leader);
+                }
+            }
+        });
+    }
+
+    @Test
     void unconfirmedLinksBetweenOtherNodesDoNotDelayATransfer() {
         var cluster = new LinkedCluster(5, new Random(1));
         var permanent = new Link("n1", "n3");

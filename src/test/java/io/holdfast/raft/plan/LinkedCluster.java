@@ -32,6 +32,7 @@ final class LinkedCluster {
 
     final List<String> nodes;
     final Set<String> declining = new HashSet<>();
+    final Set<String> slow = new HashSet<>();
 
     private final Random random;
     private final Map<Integer, String> leaders = new TreeMap<>();
@@ -51,6 +52,10 @@ final class LinkedCluster {
         }
     }
 
+    String coordinationLeader() {
+        return leaders.get(LedGroup.COORDINATION);
+    }
+
     List<Link> links() {
         return nodes.stream()
                 .flatMap(from -> nodes.stream().filter(to -> !to.equals(from)).map(to -> new Link(from, to)))
@@ -66,7 +71,8 @@ final class LinkedCluster {
         int before = transfers;
         for (int round = 0; round < rounds; round++) {
             nowMillis += 1_000;
-            nodes.forEach(node -> reachability.compute(node, (_, known) -> known.next(reportsAt(node))));
+            nodes.forEach(node -> reachability.compute(
+                    node, (_, known) -> known.next(reportsAt(node)).withSlow(slow)));
             List.copyOf(leaders.keySet()).forEach(this::lead);
         }
         return transfers - before;
