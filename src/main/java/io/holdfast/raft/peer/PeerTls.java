@@ -1,5 +1,7 @@
 package io.holdfast.raft.peer;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.transport.PeerAddress;
@@ -20,6 +22,10 @@ public final class PeerTls {
 
     private final @Nullable NodeCertificates certificates;
     private final Supplier<Socket> sockets;
+
+    /** All calls to a node share a channel, and so back off together. */
+    private final Cache<String, PeerChannel> channels =
+            Caffeine.newBuilder().maximumSize(1_000).executor(Runnable::run).build();
 
     private PeerTls(@Nullable NodeCertificates certificates, Supplier<Socket> sockets) {
         this.sockets = sockets;
@@ -42,7 +48,7 @@ public final class PeerTls {
 
     /** Returns a channel to the node at this host:port. */
     public PeerChannel channelTo(String address) {
-        return new PeerChannel(address, sockets, certificates);
+        return channels.get(address, _ -> new PeerChannel(address, sockets, certificates));
     }
 
     /**

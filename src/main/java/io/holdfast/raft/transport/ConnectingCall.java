@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
 import org.apache.ratis.thirdparty.io.grpc.ClientCall;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
@@ -27,6 +28,7 @@ final class ConnectingCall<Q, A> extends ClientCall<Q, A> implements DeliveryPro
     private final Supplier<Socket> sockets;
     private final MethodDescriptor<Q, A> method;
     private final @Nullable NodeCertificates certificates;
+    private final CertificateBackoff backoff;
     private final Queue<Consumer<ClientCall<Q, A>>> early = new ArrayDeque<>();
     private volatile @Nullable Socket socket;
     private volatile @Nullable SocketCall<Q, A> connected;
@@ -36,7 +38,9 @@ final class ConnectingCall<Q, A> extends ClientCall<Q, A> implements DeliveryPro
             String address,
             MethodDescriptor<Q, A> method,
             Supplier<Socket> sockets,
-            @Nullable NodeCertificates certificates) {
+            @Nullable NodeCertificates certificates,
+            CertificateBackoff backoff) {
+        this.backoff = backoff;
         this.address = address;
         this.sockets = sockets;
         this.method = method;
@@ -52,8 +56,7 @@ final class ConnectingCall<Q, A> extends ClientCall<Q, A> implements DeliveryPro
     private void run(Listener<A> listener) {
         SocketCall<Q, A> call;
         try {
-            var connection = Handshake.connect(this::newSocket, address, method.getFullMethodName(), certificates);
-            call = new SocketCall<>(connection, method, listener);
+            call = new SocketCall<>(connect(), method, listener);
         } catch (IOException | RuntimeException | Error e) {
             LOG.debug("cannot call {}: {}", address, e.toString());
             Handshake.close(socket);
@@ -69,6 +72,16 @@ final class ConnectingCall<Q, A> extends ClientCall<Q, A> implements DeliveryPro
             listener.onReady();
         }
         call.receiveAll();
+    }
+
+    private Handshake.Connection connect() throws IOException {
+        backoff.check(System.nanoTime());
+        try {
+            return Handshake.connect(this::newSocket, address, method.getFullMethodName(), certificates);
+        } catch (SSLException e) {
+            backoff.record(e, System.nanoTime());
+            throw e;
+        }
     }
 
     private Socket newSocket() {

@@ -31,6 +31,7 @@ public final class PeerChannel extends Channel {
     private final String address;
     private final Supplier<Socket> sockets;
     private final @Nullable NodeCertificates certificates;
+    private final CertificateBackoff backoff = new CertificateBackoff();
 
     /**
      * @param address host:port of the node's {@link PeerPort}
@@ -44,7 +45,7 @@ public final class PeerChannel extends Channel {
 
     @Override
     public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
-        return new ConnectingCall<>(address, method, sockets, certificates);
+        return new ConnectingCall<>(address, method, sockets, certificates, backoff);
     }
 
     @Override
