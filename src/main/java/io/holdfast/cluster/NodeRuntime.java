@@ -1,5 +1,8 @@
 package io.holdfast.cluster;
 
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.ValueLayout;
 import java.net.Proxy;
 import java.net.Socket;
 import java.time.Duration;
@@ -34,8 +37,22 @@ public record NodeRuntime(InstantSource clock, long heapBytes, Supplier<Socket> 
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
-            Runtime.getRuntime().halt(code);
+            halt(code);
         });
         System.exit(code);
+    }
+
+    /** {@link Runtime#halt} runs the destructors of RocksDB, which wait for its threads, and so for a hung disk. */
+    @SuppressWarnings("restricted")
+    private static void halt(int code) {
+        try {
+            var linker = Linker.nativeLinker();
+            linker.downcallHandle(
+                            linker.defaultLookup().findOrThrow("_exit"),
+                            FunctionDescriptor.ofVoid(ValueLayout.JAVA_INT))
+                    .invokeExact(code);
+        } catch (Throwable _) {
+            Runtime.getRuntime().halt(code);
+        }
     }
 }

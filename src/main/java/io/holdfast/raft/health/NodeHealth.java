@@ -174,7 +174,7 @@ public final class NodeHealth {
                     .thenAccept(outcome -> {
                         if (outcome == LeadershipTransfer.Outcome.FAILED) {
                             handover.onFailure();
-                            if (reason == TransferReason.FAILED_SERVICE && mayStepDown(group)) {
+                            if (mayStepDown(group)) {
                                 stepDown(group);
                             }
                         }
@@ -192,7 +192,8 @@ public final class NodeHealth {
 
     /**
      * Lets the other members elect a leader. A transfer needs a new connection, which a node cannot open with an expired
-     * certificate, and which takes longer than an election if its process is repeatedly paused.
+     * certificate or without file descriptors, and which takes longer than an election
+     * if its process is repeatedly paused.
      */
     private void stepDown(LocalGroup group) {
         abandonedGroups.add(group.name());
