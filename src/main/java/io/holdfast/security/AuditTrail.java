@@ -77,7 +77,9 @@ final class AuditTrail implements Audit, SmartLifecycle {
     private @Nullable Thread writer;
     private volatile boolean running;
     private volatile @Nullable String error;
-    private volatile long batchNanos;
+
+    /** When the write in progress began; null between writes. */
+    private volatile @Nullable Long batchNanos;
 
     AuditTrail(AuditFile file, Clock clock) {
         this.file = file;
@@ -87,7 +89,8 @@ final class AuditTrail implements Audit, SmartLifecycle {
     @Override
     public @Nullable String failure() {
         var known = error;
-        return known == null && System.nanoTime() - batchNanos > STALL_NANOS && queue.remainingCapacity() == 0
+        var began = batchNanos;
+        return known == null && began != null && System.nanoTime() - began > STALL_NANOS
                 ? "a write does not complete"
                 : known;
     }
@@ -95,12 +98,17 @@ final class AuditTrail implements Audit, SmartLifecycle {
     @Override
     public void begin(HttpServletRequest request, String operation) {
         request.setAttribute(OPERATION, operation);
-        if (isRecorded(request) && failure() != null) {
+        if (isRecorded(request) && !acceptsRecords()) {
             throw new ProblemException(Problem.of(
                             ProblemType.NO_LEADER,
                             "this node cannot write its audit trail and therefore accepts no changes; use another node")
                     .retryAfterSeconds(1));
         }
+    }
+
+    /** The queue bridges a stalled write, because all nodes may share the volume. */
+    private boolean acceptsRecords() {
+        return error == null && (failure() == null || queue.remainingCapacity() > 0);
     }
 
     private static boolean isRecorded(HttpServletRequest request) {
@@ -116,7 +124,7 @@ final class AuditTrail implements Audit, SmartLifecycle {
         var items = BatchAccount.outcomes(request);
         if (!items.isEmpty()) {
             items.forEach(item -> enqueue(line(Caller.of(request), item)));
-        } else if (isRecorded(request) || (response.getStatus() == FORBIDDEN && failure() == null)) {
+        } else if (isRecorded(request) || (response.getStatus() == FORBIDDEN && acceptsRecords())) {
             enqueue(line(request, Caller.of(request), operation, response.getStatus(), "", response));
         }
     }
@@ -128,7 +136,7 @@ final class AuditTrail implements Audit, SmartLifecycle {
             return;
         }
         // The room in the queue is kept for operations that were carried out.
-        if (failure() == null) {
+        if (acceptsRecords()) {
             enqueue(line(request, caller, operation(request), why.status(), why.code(), null));
         }
     }
@@ -231,6 +239,7 @@ final class AuditTrail implements Audit, SmartLifecycle {
         while (true) {
             try {
                 file.append(lines);
+                batchNanos = null;
                 error = null;
                 return;
             } catch (IOException e) {

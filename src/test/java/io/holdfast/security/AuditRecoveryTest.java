@@ -2,6 +2,9 @@ package io.holdfast.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.mock;
 
 import io.holdfast.testing.Eventually;
 import io.holdfast.web.ProblemException;
@@ -9,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.mock.web.MockHttpServletRequest;
@@ -40,6 +44,25 @@ class AuditRecoveryTest {
         } finally {
             trail.stop();
         }
+    }
+
+    @Test
+    void hungWriteIsReportedWhileTheQueueStillAcceptsRecords() throws IOException {
+        var file = mock(AuditFile.class);
+        var repair = new CompletableFuture<Boolean>();
+        doAnswer(_ -> repair.join()).when(file).append(any());
+        var trail = new AuditTrail(file, Clock.systemUTC());
+        trail.start();
+        try {
+            trail.end(begin(trail, "POST", "acquireLock"), new MockHttpServletResponse());
+
+            Eventually.until(() -> trail.failure() != null);
+            begin(trail, "POST", "acquireLock");
+        } finally {
+            repair.complete(true);
+            trail.stop();
+        }
+        assertThat(trail.failure()).isNull();
     }
 
     private static MockHttpServletRequest begin(AuditTrail trail, String method, String operation) {

@@ -32,7 +32,7 @@ record Impairment(Cause cause, String detail, boolean isUnready) {
             case CERTIFICATE -> "has an invalid certificate";
             case CLOCK, SECRET -> "rejects the requests that other nodes forward";
             case FORWARDING -> "cannot forward requests to the leader";
-            case AUDIT -> "cannot write its audit trail, and refuses changes";
+            case AUDIT -> "cannot write its audit trail";
             case STALLED_DISK -> "has a stalled disk";
             case SLOW_DISK -> "has a slow disk";
             case SLOW_RESPONSES -> "responds slowly";

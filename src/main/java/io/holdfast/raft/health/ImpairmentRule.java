@@ -145,7 +145,7 @@ final class ImpairmentRule {
         var ofLeader = reports.get(leader);
         if (ofLeader == null
                 || !report.forwardsRequests()
-                || observations(leader).stream().allMatch(seen -> seen.result().failure() != null)) {
+                || observations(leader).stream().noneMatch(seen -> seen.result().isSteady())) {
             return Optional.empty();
         }
         return resultFor(leader, report)

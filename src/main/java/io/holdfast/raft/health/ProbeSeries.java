@@ -19,6 +19,9 @@ final class ProbeSeries {
     private static final int PROBES_PER_CONNECTION = 5;
     private static final int SAMPLES = 16;
 
+    /** Longer than the timeout of a probe, and the delay of its report. */
+    private static final int STEADY_ROUNDS = 8;
+
     /** Less than a quarter of the samples, so that a node is not slow after a single outage. */
     private static final int SAMPLES_PER_OUTAGE = 2;
 
@@ -32,6 +35,7 @@ final class ProbeSeries {
     private long sentNanos;
     private int nextSample;
     private int failedRounds;
+    private long successfulRounds;
 
     ProbeSeries(NodeProbe probe, ClusterNode target) {
         this.probe = probe;
@@ -61,9 +65,10 @@ final class ProbeSeries {
             addSample(waitedMillis / (includesHandshake ? 2 : 1) - expectedMillis);
         }
         failedRounds = failure != null && isRunning ? failedRounds + 1 : 0;
+        successfulRounds = failure == null ? successfulRounds + 1 : 0;
         // Not the median, because packet loss delays only some of the responses.
         long delay = Arrays.stream(delays).sorted().toArray()[SAMPLES * 3 / 4];
-        return new ProbeResult(target.node(), delay, failedRounds, failure);
+        return new ProbeResult(target.node(), delay, failedRounds, successfulRounds >= STEADY_ROUNDS, failure);
     }
 
     private void addSample(long delayMillis) {

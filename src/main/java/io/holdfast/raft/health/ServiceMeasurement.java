@@ -75,7 +75,7 @@ final class ServiceMeasurement {
     ServiceReport report() {
         return new ServiceReport(
                 isBusy(),
-                Integer.bitCount(lateChecks) >= LATE_CHECKS,
+                uptimeMillis >= WARM_UP_MILLIS && Integer.bitCount(lateChecks) >= LATE_CHECKS,
                 sensors.probe().forwardsRequests(),
                 portWaitMillis,
                 stallMillis,
@@ -121,6 +121,8 @@ final class ServiceMeasurement {
             if (node == null
                     || report.service() == null
                     || node.forward().equals(directory.self().forward())) {
+                // A restarting node has no report, and must not inherit the results of its previous process.
+                series.remove(node);
                 continue;
             }
             var known = series.get(node);

@@ -31,11 +31,13 @@ public record ServiceReport(
      *
      * @param delayMillis the delay, beyond that of the link, which a quarter of the responses had
      * @param failedRounds for how many consecutive rounds no probe has succeeded, although the node was running
+     * @param isSteady whether probes have succeeded for long enough that every other observer has tried again
      * @param failure null if the latest probe has succeeded
      */
     public record ProbeResult(
             String node,
             long delayMillis,
             int failedRounds,
+            boolean isSteady,
             @Nullable Symptom failure) {}
 }

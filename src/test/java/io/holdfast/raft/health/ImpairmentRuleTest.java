@@ -224,6 +224,15 @@ class ImpairmentRuleTest {
         assertThat(judge("n1")).isEmpty();
     }
 
+    @Test
+    void lastObserverToNoticeTheRecoveryOfTheLeaderIsUnimpaired() {
+        create(1);
+        forOthers("n1", other -> nodes.get(other).probes.put("n1", new ProbeResult("n1", 0, 0, false, null)));
+        probe("n2", "n1", 0, 60, Cause.HTTP_TIMEOUT);
+
+        assertThat(judge("n1")).isEmpty();
+    }
+
     private SplittableRandom create(long seed) {
         var random = new SplittableRandom(seed);
         nodes.clear();
@@ -265,7 +274,11 @@ class ImpairmentRuleTest {
                 .put(
                         to,
                         new ProbeResult(
-                                to, delayMillis, rounds, failure == null ? null : new Symptom(failure, "error")));
+                                to,
+                                delayMillis,
+                                rounds,
+                                failure == null,
+                                failure == null ? null : new Symptom(failure, "error")));
     }
 
     private Map<String, Impairment> judge(String leader) {
