@@ -30,7 +30,7 @@ class HoldfastContainerTest {
         @Bean
         @ServiceConnection
         HoldfastContainer holdfast() {
-            return new HoldfastContainer("holdfast").withEnv("MANAGEMENT_ENDPOINTS_WEB_BASEPATH", "/manage");
+            return new HoldfastContainer("holdfast");
         }
     }
 
