@@ -163,16 +163,11 @@ class ImpairedNodeTrial extends ImpairedNodeContract {
         var file = authority.certificate(leader);
         var valid = Files.readAllBytes(file);
         var expiry = new ProcessBuilder(
-                        "openssl",
-                        "x509",
-                        "-in",
-                        file.toString(),
-                        "-days",
-                        "0",
-                        "-CA",
-                        "ca.pem",
-                        "-CAkey",
-                        "ca-key.pem")
+                        "sh",
+                        "-c",
+                        "openssl x509 -x509toreq -in $0.pem -key $0-key.pem -copy_extensions copy"
+                                + " | openssl x509 -req -days 0 -copy_extensions copy -CA ca.pem -CAkey ca-key.pem",
+                        leader)
                 .directory(authority.directory().toFile())
                 .start();
         try {
