@@ -166,7 +166,7 @@ public final class NodeHealth {
         }
         var cause = Objects.requireNonNull(verdicts.get(self)).cause();
         // With a stalled disk, this node cannot store its vote for a successor.
-        if (cause != Cause.STALLED_DISK || canOthersElect(group)) {
+        if (cause != Cause.STALLED_DISK || isMajorityAhead(group)) {
             var reason = cause.mayFollowLoad() ? TransferReason.SLOW_SERVICE : TransferReason.FAILED_SERVICE;
             var unused = membership
                     .leadershipTransfer()
@@ -183,11 +183,7 @@ public final class NodeHealth {
     }
 
     private boolean mayStepDown(LocalGroup group) {
-        var here = group.division();
-        return here != null
-                && !abandonedGroups.contains(group.name())
-                && 2 * membership.successors(group).size()
-                        > here.getRaftConf().getCurrentPeers().size();
+        return !abandonedGroups.contains(group.name()) && membership.hasElectableSuccessor(group);
     }
 
     /**
@@ -207,8 +203,8 @@ public final class NodeHealth {
         });
     }
 
-    /** Whether a majority makes progress without this node. */
-    private static boolean canOthersElect(LocalGroup group) {
+    /** Whether a majority has stored entries that this node has not, so that its disks are not stalled too. */
+    private static boolean isMajorityAhead(LocalGroup group) {
         var here = group.division();
         if (here == null) {
             return false;

@@ -183,6 +183,12 @@ public final class ClusterMembership {
                 : leaderSelection().successors(led, links.reachability().declining());
     }
 
+    /** See {@link LeaderSelection#hasElectableSuccessor}. */
+    public boolean hasElectableSuccessor(LocalGroup group) {
+        var led = LedGroups.of(group);
+        return led != null && leaderSelection().hasElectableSuccessor(led);
+    }
+
     public boolean hasWillingSuccessor(LocalGroup group) {
         return !successors(group).stream()
                 .map(PeerDirectory::nodeOf)

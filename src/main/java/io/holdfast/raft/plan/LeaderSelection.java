@@ -55,6 +55,21 @@ public record LeaderSelection(RegistryView registry, int dataGroups, LinkMatrix 
                 .toList();
     }
 
+    /**
+     * Whether a successor is connected with a majority that excludes the leader. Its voters need not be in contact with
+     * the leader, which may be unable to open connections.
+     */
+    public boolean hasElectableSuccessor(LedGroup group) {
+        var voters = group.nodes().stream()
+                .filter(node -> !node.equals(group.leader()))
+                .toList();
+        return rankedSuccessors(group).stream()
+                .mapToLong(peer -> voters.stream()
+                        .filter(voter -> links.areConnected(peer.node(), voter))
+                        .count())
+                .anyMatch(votes -> 2 * votes > group.members().size());
+    }
+
     /** The members that are leaving neither the group nor the cluster. */
     List<Peer> staying(LedGroup group) {
         var assigned = registry.assignedNodes(group.number());
