@@ -100,9 +100,8 @@ final class MembershipExecutor {
             return;
         }
         if (action instanceof Transfer transfer && transfer.reason() == TransferReason.BLOCKED_LINK) {
-            // The blocked link may separate this node from the registry. A failed transfer pauses its group, so the
-            // successor is then passed over for a while.
-            attempt(group, transfer, LeadershipTransfer.Outcome.FAILED);
+            // The blocked link may separate this node from the registry.
+            attempt(group, transfer);
             return;
         }
         switch (action) {
@@ -159,19 +158,20 @@ final class MembershipExecutor {
     private void balance(GroupState group, Transfer transfer) {
         if (isBalancing.compareAndSet(false, true)) {
             try {
-                attempt(group, transfer, LeadershipTransfer.Outcome.DECLINED);
+                attempt(group, transfer);
             } finally {
                 isBalancing.set(false);
             }
         }
     }
 
-    /** @param refusal the outcome after which the successor is passed over */
-    private void attempt(GroupState group, Transfer transfer, LeadershipTransfer.Outcome refusal) {
+    private void attempt(GroupState group, Transfer transfer) {
         long now = operations.view().nowMillis();
         var peer = Objects.requireNonNull(transfer.peer());
-        boolean isRefused = operations.transfer(group.number, transfer) == refusal;
-        group.timers.updateAndGet(timers -> timers.afterBalancing(peer, isRefused, now));
+        var outcome = operations.transfer(group.number, transfer);
+        group.timers.updateAndGet(timers -> outcome == LeadershipTransfer.Outcome.FAILED
+                ? timers.afterFailedTransfer(peer, now)
+                : timers.afterBalancing(peer, outcome == LeadershipTransfer.Outcome.DECLINED, now));
     }
 
     private void warnOfRetainedVoters(List<String> nodes) {

@@ -10,16 +10,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param failedSince when this leader first found each node without a vote unreachable, by peer
  * @param declinedUntil until when each node that declined the leadership is passed over
+ * @param failedTransfers how many transfers have failed since this node began to lead
  * @param candidate the peer that should lead instead and is ready; null if there is none
  * @param balanceAtMillis the earliest time for the transfer to the candidate
  */
 public record MembershipTimers(
         Map<String, Long> failedSince,
         Map<String, Long> declinedUntil,
+        int failedTransfers,
         @Nullable String candidate,
         long balanceAtMillis) {
 
-    public static final MembershipTimers INITIAL = new MembershipTimers(Map.of(), Map.of(), null, Long.MIN_VALUE);
+    public static final MembershipTimers INITIAL = new MembershipTimers(Map.of(), Map.of(), 0, null, Long.MIN_VALUE);
 
     private static final long STEADY_MILLIS = 5_000;
     private static final long COOLDOWN_MILLIS = 10_000;
@@ -39,6 +41,7 @@ public record MembershipTimers(
         return new MembershipTimers(
                 Map.copyOf(failed),
                 declinedUntil,
+                failedTransfers,
                 next,
                 isNew ? Math.max(balanceAtMillis, now + STEADY_MILLIS) : balanceAtMillis);
     }
@@ -49,16 +52,23 @@ public record MembershipTimers(
 
     /** Discards the observations, because this node does not lead the group. */
     public MembershipTimers withoutLeadership() {
-        return new MembershipTimers(Map.of(), declinedUntil, null, balanceAtMillis);
+        return new MembershipTimers(Map.of(), declinedUntil, 0, null, balanceAtMillis);
     }
 
     /** Records an attempt to transfer the leadership to a preferred or better connected peer. */
     public MembershipTimers afterBalancing(String peer, boolean hasDeclined, long nowMillis) {
+        return passOver(peer, hasDeclined ? DECLINED_MILLIS : 0, failedTransfers, nowMillis);
+    }
+
+    /** Records such an attempt that has failed. Each one pauses the group, so the delay before the next doubles. */
+    public MembershipTimers afterFailedTransfer(String peer, long nowMillis) {
+        return passOver(peer, DECLINED_MILLIS << failedTransfers, failedTransfers + 1, nowMillis);
+    }
+
+    private MembershipTimers passOver(String peer, long millis, int failures, long nowMillis) {
         var declined = new HashMap<>(declinedUntil);
+        declined.merge(PeerDirectory.nodeOf(peer), nowMillis + millis, Math::max);
         declined.values().removeIf(until -> until <= nowMillis);
-        if (hasDeclined) {
-            declined.put(PeerDirectory.nodeOf(peer), nowMillis + DECLINED_MILLIS);
-        }
-        return new MembershipTimers(failedSince, Map.copyOf(declined), null, nowMillis + COOLDOWN_MILLIS);
+        return new MembershipTimers(failedSince, Map.copyOf(declined), failures, null, nowMillis + COOLDOWN_MILLIS);
     }
 }

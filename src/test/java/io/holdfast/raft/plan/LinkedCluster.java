@@ -95,7 +95,11 @@ final class LinkedCluster {
         if (MembershipPlanner.next(view, led, observed).orElse(null) instanceof Transfer transfer) {
             var peer = transfer.peer();
             boolean succeeds = reaches(leader, peer) && canLead(peer);
-            timers.put(key, observed.afterBalancing(peer, !succeeds, nowMillis));
+            timers.put(
+                    key,
+                    succeeds
+                            ? observed.afterBalancing(peer, false, nowMillis)
+                            : observed.afterFailedTransfer(peer, nowMillis));
             leaders.put(group, succeeds ? peer : leader);
             transfers++;
         }
