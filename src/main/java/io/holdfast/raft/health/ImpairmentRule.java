@@ -149,8 +149,11 @@ final class ImpairmentRule {
             return Optional.empty();
         }
         return resultFor(leader, report)
-                .flatMap(result -> lastingFailure(result, FORWARDING_ROUNDS, report.isBusy() || ofLeader.isBusy()))
-                .flatMap(failure -> impaired(Cause.FORWARDING, failure.detail(), failure.cause() != Cause.SECRET));
+                .flatMap(result -> lastingFailure(result, FORWARDING_ROUNDS, report.isBusy() || ofLeader.isBusy())
+                        .flatMap(failure -> impaired(
+                                Cause.FORWARDING,
+                                failure.detail(),
+                                failure.cause() != Cause.SECRET || result.failedRounds() >= SECRET_ROUNDS)));
     }
 
     private static Optional<Symptom> lastingFailure(ProbeResult result, int rounds, boolean isBusy) {

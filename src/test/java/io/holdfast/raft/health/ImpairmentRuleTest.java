@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Randomized
 class ImpairmentRuleTest {
@@ -199,10 +200,11 @@ class ImpairmentRuleTest {
         });
     }
 
-    @Test
-    void nodeWithAnotherSecretIsUnreadyAfterTenMinutes() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void nodeWithAnotherSecretIsUnreadyAfterTenMinutes(boolean isObserver) {
         create(1);
-        forOthers("n2", other -> probe(other, "n2", 0, 600, Cause.SECRET));
+        forOthers("n2", other -> probe(isObserver ? "n2" : other, isObserver ? other : "n2", 0, 600, Cause.SECRET));
 
         assertThat(judge("n1").get("n2").isUnready()).isTrue();
     }
