@@ -67,8 +67,7 @@ final class ServiceMeasurement {
         lateChecks = ((lateChecks << 1) | (isLate ? 1 : 0)) & 0xFF;
         saturatedChecks = (saturatedChecks << 1) | (!isLate && Saturation.isSaturated() ? 1 : 0);
         portWaitMillis = sensors.isPortWaiting().getAsBoolean() ? portWaitMillis + stepMillis : 0;
-        var waiting =
-                groups.stream().flatMap(ServiceMeasurement::waitingPosition).toList();
+        var waiting = groups.stream().flatMap(this::waitingPosition).toList();
         stallMillis = disk.stallMillis(waiting, stepMillis);
     }
 
@@ -85,13 +84,11 @@ final class ServiceMeasurement {
                 results);
     }
 
-    private static Stream<DiskLatency.Position> waitingPosition(LocalGroup group) {
+    private Stream<DiskLatency.Position> waitingPosition(LocalGroup group) {
         var here = group.division();
         if (here == null || !here.getInfo().getLifeCycleState().isRunning()) {
             return Stream.empty();
         }
-        var last = here.getRaftLog().getLastEntryTermIndex();
-        long flushed = here.getRaftLog().getFlushIndex();
         // A replica that stops applying its committed entries waits for its store, unless it is loading a snapshot.
         if (group.isApplyStalled()
                 && group.state().index() < here.getRaftLog().getLastCommittedIndex()
@@ -99,9 +96,13 @@ final class ServiceMeasurement {
             return Stream.of(
                     new DiskLatency.Position(group.name(), group.state().index()));
         }
-        return last != null && flushed < last.getIndex()
-                ? Stream.of(new DiskLatency.Position(group.name(), flushed))
-                : Stream.empty();
+        var flushed = new DiskLatency.Position(group.name(), here.getRaftLog().getFlushIndex());
+        // Reading the last entry takes the log's lock, which Ratis holds once a stall has filled its queue of writes.
+        if (disk.isWaiting(flushed)) {
+            return Stream.of(flushed);
+        }
+        var last = here.getRaftLog().getLastEntryTermIndex();
+        return last != null && flushed.index() < last.getIndex() ? Stream.of(flushed) : Stream.empty();
     }
 
     /**

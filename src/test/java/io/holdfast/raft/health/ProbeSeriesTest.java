@@ -12,13 +12,17 @@ import io.holdfast.raft.config.ClusterProperties;
 import io.holdfast.raft.config.NodeProperties;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.ServiceReport;
+import io.holdfast.testing.Eventually;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.mockito.stubbing.Answer;
 
-/** A probe stays unanswered for several rounds. */
 class ProbeSeriesTest {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final CompletableFuture<Symptom> response = new CompletableFuture<>();
 
@@ -43,20 +47,48 @@ class ProbeSeriesTest {
         assertThat(result.delayMillis()).isZero();
     }
 
+    @Test
+    void lateResponsesAreSlowness() {
+        var series = answeredAfter(20);
+
+        Eventually.until(TIMEOUT, "a delay", () -> series.round(true, 0).delayMillis(), millis -> millis >= 20);
+    }
+
+    @Test
+    void delayThatDistanceOrLoadExplainsIsNoSlowness() throws InterruptedException {
+        var series = answeredAfter(5);
+
+        for (int round = 0; round < 16; round++) {
+            Thread.sleep(10);
+            assertThat(series.round(true, Long.MAX_VALUE).delayMillis()).isZero();
+        }
+    }
+
+    private static ProbeSeries answeredAfter(long millis) {
+        return seriesOf(_ -> {
+            Thread.sleep(millis);
+            return null;
+        });
+    }
+
     private ServiceReport.ProbeResult afterFourRounds(boolean isRunning) throws InterruptedException {
+        var series = seriesOf(_ -> response.join());
+        Thread.sleep(10);
+        for (int round = 1; round < 4; round++) {
+            series.round(isRunning, 0);
+        }
+        return series.round(isRunning, 0);
+    }
+
+    private static ProbeSeries seriesOf(Answer<Symptom> answer) {
         var probe = mock(NodeProbe.class);
-        when(probe.send(any(), anyBoolean())).thenAnswer(_ -> response.join());
-        var series = new ProbeSeries(
+        when(probe.send(any(), anyBoolean())).thenAnswer(answer);
+        return new ProbeSeries(
                 probe,
                 PeerDirectory.of(
                                 new NodeProperties("n1", null, "127.0.0.1", 0),
                                 new ClusterProperties("test", List.of()),
                                 8080)
                         .self());
-        Thread.sleep(10);
-        for (int round = 1; round < 4; round++) {
-            series.round(isRunning, 0);
-        }
-        return series.round(isRunning, 0);
     }
 }
