@@ -42,8 +42,8 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
 
     private static final Logger LOG = LoggerFactory.getLogger(CoherentGroups.class);
 
-    /** The tick interval while no node keeps copies. When reads resume, they go to the home for up to this long. */
-    private static final Duration IDLE_TICK = Duration.ofMillis(250);
+    /** The tick interval while no node keeps copies. A read or a new lease ends it at once. */
+    private static final Duration IDLE_TICK = Duration.ofSeconds(1);
 
     /** The components for one data group. */
     record Part(LocalCopies node, HomeGate home, LeaseRenewal leaseRenewal, RoutedVictimSelection victims) {}
@@ -112,6 +112,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
                     refreshMeters,
                     threads,
                     new LocalCopies.Clients(clients, number),
+                    this::resumeTicks,
                     report -> {
                         var leader = group.leader();
                         if (leader != null && !closed) {
@@ -133,6 +134,11 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
         clients.tick();
         PeriodicTask.forEach(PeriodicWork.CACHE_LEASES, parts, this::tick);
         return isInUse() ? PeriodicWork.CACHE_LEASES.period() : IDLE_TICK;
+    }
+
+    @Override
+    public void resumeTicks() {
+        ticker.runWithin(PeriodicWork.CACHE_LEASES.period());
     }
 
     /**

@@ -167,6 +167,7 @@ final class HomeGate implements ProposalGate {
         } finally {
             lock.unlock();
         }
+        output.resumeTicks();
     }
 
     @Override
@@ -195,6 +196,7 @@ final class HomeGate implements ProposalGate {
                 output.cleaned(group, cleaned);
             } else if (event instanceof NodeLeaseEvent change && current != null) {
                 follow(change);
+                output.resumeTicks();
             }
         }
     }

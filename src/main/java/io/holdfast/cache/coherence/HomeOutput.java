@@ -23,4 +23,7 @@ interface HomeOutput {
 
     /** Proposes the end of a node's lease to the log. */
     void expire(DataGroup group, CacheCommand.ExpireNode command);
+
+    /** The home may have a new lease to watch, and needs regular ticks. */
+    void resumeTicks();
 }

@@ -42,6 +42,7 @@ final class LocalCopies {
     private final DataGroup group;
     private final ClientCopies clients;
     private final int groupNumber;
+    private final Runnable onRead;
     private final Consumer<MessageToHome> toHome;
     private final NearCache near;
     private final CacheAgent<CachedValue> agent;
@@ -53,7 +54,10 @@ final class LocalCopies {
     private boolean closed;
     private volatile long lastReadMillis = Long.MIN_VALUE;
 
-    /** @param toHome receives eviction hints, and acknowledgements that had to wait for clients */
+    /**
+     * @param onRead is run about once a second while entries are read
+     * @param toHome receives eviction hints, and acknowledgements that had to wait for clients
+     */
     LocalCopies(
             DataGroup group,
             long bytesMax,
@@ -62,10 +66,12 @@ final class LocalCopies {
             RefreshMeters refreshMeters,
             Executor threads,
             Clients clients,
+            Runnable onRead,
             Consumer<MessageToHome> toHome) {
         this.group = group;
         this.clients = clients.copies();
         this.groupNumber = clients.group();
+        this.onRead = onRead;
         this.toHome = toHome;
         this.clock = clock;
         this.homeClient = homeClient;
@@ -162,6 +168,7 @@ final class LocalCopies {
     private void noteRead(long now) {
         if (now - lastReadMillis > 1_000 || lastReadMillis == Long.MIN_VALUE) {
             lastReadMillis = now;
+            onRead.run();
         }
     }
 

@@ -52,6 +52,7 @@ class ClientCopiesTest implements HomeClient {
                 meters,
                 nearCacheTasks::add,
                 new LocalCopies.Clients(clients, 0),
+                () -> {},
                 reports::add);
     }
 

@@ -128,6 +128,7 @@ class HomeGateTest {
     private final Group group = new Group();
     private final LinkedBlockingQueue<MessageToNode> orders = new LinkedBlockingQueue<>();
     private final List<Supplier<CoherenceMessage.Offer>> offers = new ArrayList<>();
+    private int resumptions;
     private final HomeGate home = new HomeGate(
             group,
             new HomeSettings(3_000, 200, 100, 8, 1_000),
@@ -148,6 +149,11 @@ class HomeGateTest {
 
                 @Override
                 public void expire(DataGroup group, CacheCommand.ExpireNode command) {}
+
+                @Override
+                public void resumeTicks() {
+                    resumptions++;
+                }
             },
             new HomeMeters(new SimpleMeterRegistry()),
             SCRIPT,
@@ -173,6 +179,11 @@ class HomeGateTest {
                 new MessageToHome.Invalidated(A, order.term(), order.round(), MessageToHome.Use.USED, refreshRequest);
         home.done("n2", new CoherenceMessage.Done(List.of(done), List.of()));
         return admitted.get(5, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void newLeadershipAndNewLeaseEachResumeTheTicks() {
+        assertThat(resumptions).isEqualTo(2);
     }
 
     @Test

@@ -53,6 +53,7 @@ class LeaseRenewalTest {
             new RefreshMeters(new SimpleMeterRegistry()),
             Runnable::run,
             NoClients.create(),
+            () -> {},
             _ -> {});
     private final LeaseRenewal leaseRenewal = new LeaseRenewal(
             "n1",

@@ -53,6 +53,7 @@ class LocalCopiesTest {
 
     private final RefreshMeters refreshMeters = new RefreshMeters(new SimpleMeterRegistry());
     private final OneHome home = new OneHome();
+    private final AtomicInteger reads = new AtomicInteger();
     private final LocalCopies node = node(LEASE);
 
     private LocalCopies node(long incarnation) {
@@ -64,6 +65,7 @@ class LocalCopiesTest {
                 refreshMeters,
                 Runnable::run,
                 NoClients.create(),
+                reads::incrementAndGet,
                 _ -> {});
         made.opened(incarnation, 60_000);
         return made;
@@ -95,6 +97,15 @@ class LocalCopiesTest {
         var done = side.applyBatch(
                 new CoherenceMessage.HomeBatch("data-0", List.of(), List.of(order), List.of(), List.of()));
         return Objects.requireNonNull(done.lines().getFirst().refreshRequest());
+    }
+
+    @Test
+    void firstReadIsReportedAtOnce() {
+        home.answers(1);
+
+        node.fetch(A, soon());
+
+        assertThat(reads).hasValue(1);
     }
 
     @Test
