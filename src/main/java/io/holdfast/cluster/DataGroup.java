@@ -21,6 +21,12 @@ public interface DataGroup {
     /** Whether this node leads the group; cheap. It may refuse requests while it hands over leadership. */
     boolean leads();
 
+    /**
+     * Runs the listener once, when this node next begins to lead or applies an entry as the leader; never if it has no
+     * copy now. The listener must not block, and is registered only once however often it is passed.
+     */
+    default void onLeaderProgress(Runnable listener) {}
+
     /** Whether this node has a copy of the group's state. */
     boolean isHere();
 

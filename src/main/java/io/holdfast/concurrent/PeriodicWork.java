@@ -81,11 +81,11 @@ public enum PeriodicWork {
 
     /** Adds carriers to a stalled scheduler of virtual threads, for which any other task may be waiting. */
     CARRIER_WATCHDOG(Lane.OWN, 1_000),
-    /** Renews and expires the leases of copies. Without copies, it runs every 250 ms. */
+    /** Renews and expires the leases of copies. Without leases, it runs every second. */
     CACHE_LEASES(Lane.OWN, 50),
     /** Evicts entries while memory is short. */
     CACHE_MEMORY(Lane.OWN, 1_000),
-    /** Fires due schedules. */
+    /** Fires due schedules. While no entry is applied, it sleeps until the next one is due, for up to a second. */
     SCHEDULE_TRIGGER(Lane.OWN, 200),
     /** Fetches the keys of token issuers when they are due. */
     SIGNING_KEYS(Lane.OWN, 1_000),

@@ -63,6 +63,14 @@ final class RoutedDataGroup implements DataGroup {
     }
 
     @Override
+    public void onLeaderProgress(Runnable listener) {
+        var here = here();
+        if (here != null) {
+            here.leaderTasks().onLeaderProgress(listener);
+        }
+    }
+
+    @Override
     public long divergences() {
         return divergences.getAsLong();
     }

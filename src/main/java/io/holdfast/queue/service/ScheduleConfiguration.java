@@ -34,8 +34,7 @@ class ScheduleConfiguration {
 
     @Bean
     PeriodicTask scheduleTrigger(PeriodicScheduler scheduler, ShardRouter shardRouter, ScheduleClock clock) {
-        var trigger = new ScheduleTrigger(shardRouter::groups, clock, Thread::startVirtualThread);
-        return scheduler.selfPaced(PeriodicWork.SCHEDULE_TRIGGER, trigger::tick);
+        return new ScheduleTrigger(shardRouter::groups, clock, Thread::startVirtualThread, scheduler).task();
     }
 
     @Bean

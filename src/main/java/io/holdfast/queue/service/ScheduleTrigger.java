@@ -3,6 +3,8 @@ package io.holdfast.queue.service;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.NoRoomException;
+import io.holdfast.concurrent.PeriodicScheduler;
+import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.core.FeatureMissingException;
 import io.holdfast.core.Request;
@@ -30,8 +32,11 @@ import org.slf4j.LoggerFactory;
 /** Fires the due schedules of the data groups that this node leads. It keeps no state that a new leader would need. */
 final class ScheduleTrigger {
 
-    /** The longest time until a new schedule or a new leadership is noticed. */
-    static final Duration PAUSE = PeriodicWork.SCHEDULE_TRIGGER.period();
+    /** The longest time until a new schedule or a new leadership is noticed, or a failed firing is retried. */
+    private static final Duration PRECISION = PeriodicWork.SCHEDULE_TRIGGER.period();
+
+    /** The longest time until a jump of the wall clock is noticed. */
+    private static final Duration PAUSE_MAX = Duration.ofSeconds(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(ScheduleTrigger.class);
 
@@ -42,27 +47,36 @@ final class ScheduleTrigger {
     private final ScheduleClock clock;
     private final Executor executor;
     private final Set<String> busyGroups = ConcurrentHashMap.newKeySet();
+    private final PeriodicTask task;
+    private final Runnable wakeUp;
 
     /** @param executor runs each group separately, so that one without a majority does not delay the others */
-    ScheduleTrigger(Supplier<List<DataGroup>> groups, ScheduleClock clock, Executor executor) {
+    ScheduleTrigger(
+            Supplier<List<DataGroup>> groups, ScheduleClock clock, Executor executor, PeriodicScheduler scheduler) {
         this.groups = groups;
         this.clock = clock;
         this.executor = executor;
+        this.task = scheduler.selfPaced(PeriodicWork.SCHEDULE_TRIGGER, this::tick);
+        this.wakeUp = () -> task.runWithin(PRECISION);
+    }
+
+    PeriodicTask task() {
+        return task;
     }
 
     /** Starts to fire what is due, and returns the time until the next call. */
     Duration tick() {
-        long pause = PAUSE.toMillis();
+        long pause = PAUSE_MAX.toMillis();
         for (var group : groups.get()) {
+            group.onLeaderProgress(wakeUp);
             var page = group.leads() ? group.askLocal(new DueSchedules(0)) : null;
             var first = page == null ? null : page.next();
             if (first == null || first.status().paused()) {
                 continue;
             }
             long remaining = first.status().wakesAt() - clock.millis();
-            if (remaining > 0) {
-                pause = Math.min(pause, remaining);
-            } else if (busyGroups.add(group.name())) {
+            pause = Math.min(pause, remaining > 0 ? remaining : PRECISION.toMillis());
+            if (remaining <= 0 && busyGroups.add(group.name())) {
                 executor.execute(() -> fireAll(group));
             }
         }

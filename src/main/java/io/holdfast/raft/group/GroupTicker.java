@@ -22,10 +22,12 @@ public final class GroupTicker implements AutoCloseable {
 
     private final Supplier<List<LocalGroup>> groups;
     private final PeriodicTask task;
+    private final Runnable wakeUp;
 
     public GroupTicker(Supplier<List<LocalGroup>> groups, PeriodicScheduler scheduler) {
         this.groups = groups;
         this.task = scheduler.selfPaced(PeriodicWork.GROUP_TIMERS, this::tickAll);
+        this.wakeUp = () -> task.runWithin(PRECISION);
     }
 
     public void start() {
@@ -38,7 +40,8 @@ public final class GroupTicker implements AutoCloseable {
         long pauseMillis = FOLLOWER_PAUSE_MILLIS;
         for (var group : all) {
             if (group.leaderTasks().isLeading()) {
-                long remaining = group.leaderTasks().millisUntilDeadline(() -> task.runWithin(PRECISION));
+                group.leaderTasks().onLeaderProgress(wakeUp);
+                long remaining = group.leaderTasks().millisUntilDeadline();
                 pauseMillis =
                         Math.min(pauseMillis, Math.clamp(remaining, PRECISION.toMillis(), LEADER_PAUSE_MILLIS_MAX));
             }

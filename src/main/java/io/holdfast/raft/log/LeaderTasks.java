@@ -15,10 +15,11 @@ import io.holdfast.session.SessionResult;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** The periodic tasks of a leader: advances cluster time when a deadline is due, and expires silent sessions. */
@@ -58,7 +59,7 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
 
     private final AtomicInteger handovers = new AtomicInteger();
 
-    private final AtomicReference<@Nullable Runnable> onNextEntry = new AtomicReference<>();
+    private final Set<Runnable> sleepers = ConcurrentHashMap.newKeySet();
     private CompletableFuture<?> ticking = CompletableFuture.completedFuture(null);
     private volatile boolean closed;
     private volatile @Nullable OutageClock outageClock;
@@ -111,6 +112,22 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
         clock.start(Math.max(state.last().millis(), outages == null ? 0 : outages.millis()));
         timers.restart(state.onApplyThread().sessions().list("", null, SessionLimits.SESSIONS_MAX), clock.tick());
         turns.incrementAndGet();
+        wakeSleepers();
+    }
+
+    /**
+     * Runs the listener once, when this node next begins to lead or applies an entry as the leader. Either may set an
+     * earlier deadline. The listener must not block, and is registered only once however often it is passed.
+     */
+    public void onLeaderProgress(Runnable listener) {
+        sleepers.add(listener);
+    }
+
+    private void wakeSleepers() {
+        for (var sleeper : sleepers) {
+            sleepers.remove(sleeper);
+            sleeper.run();
+        }
     }
 
     public synchronized void end() {
@@ -125,10 +142,7 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
         if (!isLeading()) {
             return;
         }
-        var listener = onNextEntry.getAndSet(null);
-        if (listener != null) {
-            listener.run();
-        }
+        wakeSleepers();
         long now = clock.tick();
         for (var event : entryOutcome.events()) {
             switch (event) {
@@ -178,13 +192,8 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
         }
     }
 
-    /**
-     * The time until {@link #tick} has work to do; zero if that is unknown.
-     *
-     * @param onChange is run once by the next entry, which may set an earlier deadline
-     */
-    public long millisUntilDeadline(Runnable onChange) {
-        onNextEntry.set(onChange);
+    /** The time until {@link #tick} has work to do; zero if that is unknown. */
+    public long millisUntilDeadline() {
         var deadline = state.peek(Replica::nextDeadline);
         return deadline == null ? 0 : Math.min(deadline.orElse(Long.MAX_VALUE), timers.nextDueMillis()) - clock.tick();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.NoRoomException;
+import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.core.Command;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Request;
@@ -43,7 +44,8 @@ class ScheduleTriggerTest {
     private final ReplicaDataGroups.InMemory group = new ReplicaDataGroups(1, List.of(QueuePrimitive.QUEUES)).group(0);
     private final Shard jobs = queue("jobs");
     private long now = Instant.parse("2027-01-01T06:00:00Z").toEpochMilli();
-    private final ScheduleTrigger trigger = new ScheduleTrigger(() -> List.of(group), () -> now, Runnable::run);
+    private final ScheduleTrigger trigger =
+            new ScheduleTrigger(() -> List.of(group), () -> now, Runnable::run, new PeriodicScheduler());
 
     private Result submit(Command command) {
         return group.submit(new Request(null, 0, null, command)).result();
@@ -98,6 +100,17 @@ class ScheduleTriggerTest {
 
         assertThat(ready(jobs)).isEqualTo(365);
         assertThat(first().status().history().skips().last()).isNull();
+    }
+
+    @Test
+    void triggerSleepsUntilTheNextOccurrenceButAtMostASecond() {
+        assertThat(trigger.tick()).hasSeconds(1);
+
+        define(jobs, "often", EVERY_MINUTE);
+        pass(1);
+        now = first().status().wakesAt() - 700;
+
+        assertThat(trigger.tick()).hasMillis(700);
     }
 
     @Test

@@ -70,13 +70,29 @@ class LeaderTasksTest {
     @Test
     void sleepingLeaderKnowsTheNextExpiryAndIsWokenOnceByNewEntries() {
         var wakeUps = new AtomicInteger();
-        assertThat(leaderTasks.millisUntilDeadline(wakeUps::incrementAndGet)).isEqualTo(TTL);
+        Runnable wakeUp = wakeUps::incrementAndGet;
+        leaderTasks.onLeaderProgress(wakeUp);
+        leaderTasks.onLeaderProgress(wakeUp);
+        assertThat(leaderTasks.millisUntilDeadline()).isEqualTo(TTL);
 
         apply(keyed("other", new OpenSession(new SessionId(2, 2), "bob", 2 * TTL, Map.of())));
         apply(keyed("take", acquire()));
 
         assertThat(wakeUps).hasValue(1);
-        assertThat(leaderTasks.millisUntilDeadline(() -> {})).isEqualTo(TTL);
+        assertThat(leaderTasks.millisUntilDeadline()).isEqualTo(TTL);
+    }
+
+    @Test
+    void sleepingFollowerIsWokenWhenItBeginsToLead() {
+        var wakeUps = new AtomicInteger();
+        leaderTasks.end();
+        leaderTasks.onLeaderProgress(wakeUps::incrementAndGet);
+
+        apply(keyed("take", acquire()));
+        assertThat(wakeUps).hasValue(0);
+
+        leaderTasks.begin();
+        assertThat(wakeUps).hasValue(1);
     }
 
     @Test
