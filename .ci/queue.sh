@@ -7,10 +7,10 @@ BACKGROUND_SECONDS=5400
 BACKGROUND_NICENESS=10
 
 JOBS=()
-declare -A STAGE WIDTH LOCK NEEDS
-while read -r name stage width lock needs; do
+declare -A STARTS_MAX STAGE WIDTH LOCK NEEDS
+while read -r name starts stage width lock needs; do
   JOBS+=("$name")
-  STAGE[$name]=$stage WIDTH[$name]=$width LOCK[$name]=$lock NEEDS[$name]=$needs
+  STARTS_MAX[$name]=$starts STAGE[$name]=$stage WIDTH[$name]=$width LOCK[$name]=$lock NEEDS[$name]=$needs
 done < <(grep -v '^#' .ci/jobs)
 
 # The state of a selected job is waiting, running, passed, failed or blocked.
@@ -106,6 +106,10 @@ finish_job() { # job
   cpu=$(find "$CI_STATE/$1".{cpu,nodes} -type f -exec awk '/^[0-9]/ { sum += $1 + $2 } END { print sum + 0 }' {} +)
   starts=$(find "$CI_STATE/$1.nodes" -type f | wc -l)
   echo "${STAGE[$1]} $1 $elapsed $cpu $starts" >>"$CI_STATE/costs"
+  if [ "$starts" -gt "${STARTS_MAX[$1]}" ]; then
+    echo "$starts nodes have started, but the budget in .ci/jobs is ${STARTS_MAX[$1]}. Use a shared cluster, or raise the budget." >>"$CI_STATE/$1.log"
+    code=1
+  fi
   if [ "$code" -eq 0 ]; then
     state[$1]=passed
     echo "[$(minutes "$SECONDS")] $1: passed in $elapsed s, with $cpu s of CPU time"

@@ -9,7 +9,7 @@ find_reports() { # the expression of find
 
 delete_reports() { find_reports -type f -delete; }
 
-# Prints a line for each test class: seconds, passed, failed, skipped, name, report, CPU seconds, node processes.
+# Prints a line for each test class: seconds, passed, failed, skipped, name, report, CPU seconds, node starts.
 list_classes() {
   find_reports -name 'TEST-*.xml' -exec grep -H -m 1 '<testsuite ' {} + | awk -F : '
     function value(name) {

@@ -2,6 +2,10 @@ package io.holdfast.embedded;
 
 import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.startup.StartFailure;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +38,7 @@ public final class EmbeddedNode {
      */
     public EmbeddedNode(
             List<String> arguments, Map<String, String> environment, InstantSource clock, Consumer<String> log) {
+        recordStart();
         var runtime = new NodeRuntime(clock, HEAP_BYTES, sockets, requestedExit::complete);
         Thread.ofPlatform().daemon().name("embedded-node").start(() -> {
             int code = 1;
@@ -43,6 +48,18 @@ public final class EmbeddedNode {
                 exit.complete(code);
             }
         });
+    }
+
+    /** CI counts a file for each start towards the budget of the job. */
+    private static void recordStart() {
+        var directory = System.getProperty("test.node-starts");
+        if (directory != null) {
+            try {
+                Files.createTempFile(Path.of(directory), "embedded-", "");
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 
     /** Whether tests embed the nodes that need no process; {@code -Dtest.nodes=processes} turns that off. */

@@ -29,6 +29,8 @@ class CiScriptTest {
     private static final List<String> STAGES =
             List.of("static", "unit", "clients", "conformance", "system", "recovery", "delivery", "kubernetes");
 
+    private static final int STARTS_MAX = 100;
+
     @TempDir
     private Path home;
 
@@ -147,6 +149,19 @@ class CiScriptTest {
     }
 
     @Test
+    void embeddedNodesCountOnlyTowardsTheBudgetOfTheirJob() throws IOException {
+        var start = "cd target/ci/%s.nodes && touch $(seq -f embedded-%%g %d)";
+        define("within", "system 1 -", start.formatted("within", STARTS_MAX));
+        define("beyond", "system 1 -", start.formatted("beyond", STARTS_MAX + 1));
+
+        var run = run(".ci/run system");
+
+        assertThat(run.output())
+                .contains("within: passed", "beyond: FAILED", "101 nodes have started", "0 node processes");
+        assertThat(run.exitCode()).isOne();
+    }
+
+    @Test
     void unknownStageIsRefusedBeforeAnyStageRuns() {
         var run = run(".ci/run static units");
 
@@ -171,8 +186,8 @@ class CiScriptTest {
         for (var line : Files.readAllLines(Path.of(".ci/jobs"))) {
             if (!line.startsWith("#")) {
                 var row = List.of(line.split(" +"));
-                assertThat(row.subList(4, row.size())).allMatch(stages::containsKey);
-                assertThat(stages.put(row.get(0), row.get(1))).isNull();
+                assertThat(row.subList(5, row.size())).allMatch(stages::containsKey);
+                assertThat(stages.put(row.get(0), row.get(2))).isNull();
             }
         }
 
@@ -229,7 +244,7 @@ class CiScriptTest {
 
     /** @param row the stage, the slots, the lock and the needs */
     private void define(String job, String row, String commands) throws IOException {
-        table.put(job, job + " " + row);
+        table.put(job, job + " " + STARTS_MAX + " " + row);
         Files.write(home.resolve(".ci/jobs"), table.values());
         install("commands/" + job, commands);
     }
