@@ -91,6 +91,7 @@ class LongLinksTrial {
             assertThat(far.p90Millis()).isLessThan(near.p90Millis() + 5);
 
             moveThirdNode(cluster.links(), FAR);
+            assertNoneWasImpaired(cluster);
             ages = writeUntilCut(cluster, api);
         }
         NODES.forEach(cluster::kill);
@@ -126,6 +127,7 @@ class LongLinksTrial {
             var reads = measure("follower read at 80 ms", CLIENTS, 60, read);
             assertThat(acquires.medianMillis()).isLessThan(1.3 * FAR.toMillis());
             assertThat(reads.medianMillis()).isLessThan(1.2 * FAR.toMillis());
+            assertNoneWasImpaired(cluster);
         }
     }
 
@@ -172,6 +174,10 @@ class LongLinksTrial {
 
     private ProcessCluster openAt(Duration roundTrip, ClusterPlan plan) {
         return artifacts.of(ProcessCluster.open(plan, links -> links.distance(NODES, roundTrip, Duration.ZERO)));
+    }
+
+    private static void assertNoneWasImpaired(ProcessCluster cluster) {
+        NODES.forEach(node -> assertThat(cluster.logs(node)).doesNotContain("service=IMPAIRED"));
     }
 
     private static void moveThirdNode(Links links, Duration roundTrip) {
