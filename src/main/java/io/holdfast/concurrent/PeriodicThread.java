@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class PeriodicThread {
 
     private static final long NEVER = Long.MAX_VALUE;
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final String name;
 
@@ -73,14 +75,27 @@ final class PeriodicThread {
     }
 
     private void run() {
-        for (var task = awaitNext(); task != null; task = awaitNext()) {
-            advance(task, task.runRound());
+        while (true) {
+            try {
+                var task = awaitNext();
+                if (task == null) {
+                    return;
+                }
+                advance(task, task.runRound());
+            } catch (OutOfMemoryError _) {
+                // Even logging a failed round and scheduling the next one need memory.
+                LockSupport.parkNanos(RETRY_NANOS);
+            }
         }
     }
 
     /** Returns null if no task is left. */
     private synchronized @Nullable PeriodicTask awaitNext() {
-        running = null;
+        if (running != null) {
+            // After an error, the task has no next round yet.
+            deadlines.replace(running, NEVER, elapsedNanos());
+            running = null;
+        }
         while (!deadlines.isEmpty()) {
             var first = Collections.min(deadlines.entrySet(), PeriodicThread::compare);
             long remainingNanos = first.getValue() - elapsedNanos();

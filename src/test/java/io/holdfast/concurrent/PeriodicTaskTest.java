@@ -56,6 +56,26 @@ class PeriodicTaskTest {
     }
 
     @Test
+    void roundIsRetriedEvenIfItsFailureCannotBeLogged() throws InterruptedException {
+        var tried = new Semaphore(0);
+        var periodicTask = scheduler.task(PeriodicWork.GROUP_TIMERS, () -> {
+            tried.release();
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException() {
+                @Override
+                public String getMessage() {
+                    throw new OutOfMemoryError();
+                }
+            };
+        });
+
+        periodicTask.start();
+
+        assertThat(tried.tryAcquire(3, 20, TimeUnit.SECONDS)).isTrue();
+        periodicTask.stop();
+    }
+
+    @Test
     void finishEndsTheTaskWithoutInterruptingTheCurrentRound() throws Exception {
         var worker = new CompletableFuture<Thread>();
         var finished = new CompletableFuture<Boolean>();
