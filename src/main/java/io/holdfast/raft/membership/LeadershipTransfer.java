@@ -8,8 +8,10 @@ import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.plan.TransferReason;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -40,11 +42,25 @@ public final class LeadershipTransfer {
     private final PeerDirectory peerDirectory;
     private final PeerClients peerClients;
     private final Function<LocalGroup, List<String>> successors;
+    private final Executor threads;
     private final Map<String, CompletableFuture<Outcome>> running = new ConcurrentHashMap<>();
 
     /** @param successors returns the eligible peers, best first */
     LeadershipTransfer(
             PeerDirectory peerDirectory, PeerClients peerClients, Function<LocalGroup, List<String>> successors) {
+        this(
+                peerDirectory,
+                peerClients,
+                successors,
+                task -> Thread.ofPlatform().daemon().name("leadership-transfer").start(task));
+    }
+
+    LeadershipTransfer(
+            PeerDirectory peerDirectory,
+            PeerClients peerClients,
+            Function<LocalGroup, List<String>> successors,
+            Executor threads) {
+        this.threads = threads;
         this.peerDirectory = peerDirectory;
         this.peerClients = peerClients;
         this.successors = successors;
@@ -62,21 +78,21 @@ public final class LeadershipTransfer {
         if (earlier != null) {
             return earlier.thenApply(_ -> Outcome.BUSY);
         }
-        Thread.ofPlatform().daemon().name("leadership-transfer").start(() -> {
-            var outcome = Outcome.FAILED;
-            try {
-                outcome = transfer(group, reason, isAcceptable);
-            } catch (RuntimeException e) {
-                LOG.warn(
-                        "leadership group={} could not be handed over, although {}: {}",
-                        group.name(),
-                        reason.description(),
-                        e.getMessage());
-            } finally {
-                running.remove(group.name(), transfer);
-                transfer.complete(outcome);
-            }
-        });
+        // The first stage also turns the failure to start a thread into a result.
+        var _ = CompletableFuture.completedFuture(group)
+                .thenApplyAsync(led -> transfer(led, reason, isAcceptable), threads)
+                .exceptionally(e -> {
+                    LOG.warn(
+                            "leadership group={} could not be handed over, although {}: {}",
+                            group.name(),
+                            reason.description(),
+                            Objects.requireNonNullElse(e.getCause(), e).getMessage());
+                    return Outcome.FAILED;
+                })
+                .whenComplete((outcome, _) -> {
+                    running.remove(group.name(), transfer);
+                    transfer.complete(Objects.requireNonNullElse(outcome, Outcome.FAILED));
+                });
         return transfer;
     }
 

@@ -33,11 +33,9 @@ class LeadershipTransferTest {
 
     private final LocalGroup group = mock(LocalGroup.class);
     private final PeerClients peers = mock(PeerClients.class);
-    private final LeadershipTransfer transfer = new LeadershipTransfer(
-            PeerDirectory.of(
-                    new NodeProperties("n1", null, "127.0.0.1", 0), new ClusterProperties("test", MEMBERS), 80),
-            peers,
-            _ -> List.of("n2", "n3"));
+    private final PeerDirectory directory = PeerDirectory.of(
+            new NodeProperties("n1", null, "127.0.0.1", 0), new ClusterProperties("test", MEMBERS), 80);
+    private final LeadershipTransfer transfer = new LeadershipTransfer(directory, peers, _ -> List.of("n2", "n3"));
 
     LeadershipTransferTest() {
         when(group.name()).thenReturn("data-0");
@@ -76,6 +74,20 @@ class LeadershipTransferTest {
         assertOutcome(first, Outcome.FAILED);
         assertOutcome(second, Outcome.BUSY);
         assertOutcome(transfer.start(group, TransferReason.SHUTDOWN, "n3"::equals), Outcome.TRANSFERRED);
+    }
+
+    @Test
+    void transferWithoutAThreadFailsAndDoesNotBlockTheNext() {
+        var isExhausted = new AtomicBoolean(true);
+        var limited = new LeadershipTransfer(directory, peers, _ -> List.of("n2"), task -> {
+            if (isExhausted.getAndSet(false)) {
+                throw new OutOfMemoryError("unable to create native thread");
+            }
+            task.run();
+        });
+
+        assertOutcome(limited.start(group, TransferReason.FAILED_SERVICE), Outcome.FAILED);
+        assertOutcome(limited.start(group, TransferReason.FAILED_SERVICE), Outcome.TRANSFERRED);
     }
 
     @Test
