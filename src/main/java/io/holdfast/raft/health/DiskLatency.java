@@ -38,11 +38,6 @@ final class DiskLatency {
         return millis;
     }
 
-    /** Whether the group was already waiting at this index in the previous check. */
-    boolean isWaiting(Position position) {
-        return waits.containsKey(position);
-    }
-
     long recentStallMillis() {
         return Integer.bitCount(stalledChecks) * CHECK_MILLIS;
     }

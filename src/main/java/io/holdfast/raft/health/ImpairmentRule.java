@@ -109,15 +109,14 @@ final class ImpairmentRule {
                 : Optional.empty();
     }
 
-    /** Half of the other nodes suffice as a control, so that one hung disk does not hide another. */
+    /** Half of the other nodes with replicas suffice as a control, so that one hung disk does not hide another. */
     private boolean stallsAlone(String node, ServiceReport report, ToLongFunction<ServiceReport> stall) {
         long millis = stall.applyAsLong(report);
-        return millis >= STALL_MILLIS
-                && 2
-                                * others(node)
-                                        .filter(other -> SLOW_FACTOR * stall.applyAsLong(other) <= millis)
-                                        .count()
-                        >= reports.size() - 1;
+        var controls = others(node).filter(other -> other.stallMillis() >= 0).toList();
+        long faster = controls.stream()
+                .filter(other -> SLOW_FACTOR * stall.applyAsLong(other) <= millis)
+                .count();
+        return millis >= STALL_MILLIS && 2 * faster >= controls.size();
     }
 
     private Optional<Impairment> failedProbes(String node, ServiceReport report) {

@@ -35,9 +35,6 @@ public final class NodeHealth {
     /** A longer time between two checks is a pause of the whole process, and does not count. */
     private static final long STEP_MILLIS_MAX = 500;
 
-    /** Measurements of slowness fluctuate, so such a verdict outlasts them by this long. */
-    private static final long SLOWNESS_HOLD_MILLIS = 10_000;
-
     private static final long STEP_DOWN_MILLIS = 2_000;
 
     private static final Logger LOG = LoggerFactory.getLogger("io.holdfast.story");
@@ -54,6 +51,7 @@ public final class NodeHealth {
     private final ClusterMembership membership;
     private final HandoverPolicy handover;
     private final SessionExtension extension = new SessionExtension();
+    private final SlownessMemory slowness = new SlownessMemory();
 
     /** The groups in which this node has stepped down during its impairment. If it is elected again, that did not help. */
     private final Set<String> abandonedGroups = ConcurrentHashMap.newKeySet();
@@ -61,7 +59,6 @@ public final class NodeHealth {
     private volatile @Nullable ServiceMeasurement measurement;
     private volatile Map<String, Impairment> verdicts = Map.of();
     private long checkedMillis = Long.MIN_VALUE / 2;
-    private long foundMillis;
     private @Nullable Evidence judged;
 
     public NodeHealth(PeerDirectory directory, RoundTrips roundTrips, ClusterMembership membership) {
@@ -112,14 +109,15 @@ public final class NodeHealth {
         var evidence = new Evidence(reports, leader == null ? null : leader.node());
         if (!verdicts.isEmpty() || !evidence.equals(judged)) {
             judged = evidence;
-            update(ImpairmentRule.judge(evidence.reports(), evidence.leader()), nowMillis);
+            var found = ImpairmentRule.judge(evidence.reports(), evidence.leader());
+            update(slowness.extend(found, directory.others().size() + 1, nowMillis));
         }
 
         var led = groups.stream().filter(LocalGroup::leads).toList();
         long extensionMillis = extension.next(own.portWaitMillis(), stepMillis);
         led.forEach(group -> group.leaderTasks().extendSessions(extensionMillis));
         if (handover.tick(verdicts, led.size(), nowMillis)) {
-            led.forEach(group -> handOver(group, own.isPaused()));
+            led.forEach(group -> handOver(group, measuring, own.isPaused()));
         }
     }
 
@@ -134,14 +132,7 @@ public final class NodeHealth {
                 .toList();
     }
 
-    private void update(Map<String, Impairment> found, long nowMillis) {
-        if (!found.isEmpty()) {
-            foundMillis = nowMillis;
-        } else if (nowMillis - foundMillis < SLOWNESS_HOLD_MILLIS
-                && verdicts.values().stream()
-                        .allMatch(verdict -> verdict.cause().isSlowness())) {
-            return;
-        }
+    private void update(Map<String, Impairment> found) {
         var before = verdicts.get(self);
         var own = found.get(self);
         verdicts = found;
@@ -159,14 +150,14 @@ public final class NodeHealth {
         }
     }
 
-    private void handOver(LocalGroup group, boolean isPaused) {
+    private void handOver(LocalGroup group, ServiceMeasurement measuring, boolean isPaused) {
         if (isPaused && mayStepDown(group) && membership.hasWillingSuccessor(group)) {
             stepDown(group);
             return;
         }
         var cause = Objects.requireNonNull(verdicts.get(self)).cause();
         // With a stalled disk, this node cannot store its vote for a successor.
-        if (cause != Cause.STALLED_DISK || isMajorityAhead(group)) {
+        if (cause != Cause.STALLED_DISK || isMajorityAhead(group, measuring)) {
             var reason = cause.mayFollowLoad() ? TransferReason.SLOW_SERVICE : TransferReason.FAILED_SERVICE;
             var unused = membership
                     .leadershipTransfer()
@@ -192,7 +183,6 @@ public final class NodeHealth {
      * if its process is repeatedly paused.
      */
     private void stepDown(LocalGroup group) {
-        abandonedGroups.add(group.name());
         LOG.warn("leadership group={} is given up, because it cannot be handed over", group.name());
         Thread.ofPlatform().daemon().name("step-down").start(() -> {
             try {
@@ -201,16 +191,17 @@ public final class NodeHealth {
                 LOG.warn("leadership group={} could not be given up: {}", group.name(), e.getMessage());
             }
         });
+        abandonedGroups.add(group.name());
     }
 
-    /** Whether a majority has stored entries that this node has not, so that its disks are not stalled too. */
-    private static boolean isMajorityAhead(LocalGroup group) {
+    /** Whether a majority has stored the entry that this node is writing, if any, so that its disks are not stalled too. */
+    private static boolean isMajorityAhead(LocalGroup group, ServiceMeasurement measuring) {
         var here = group.division();
         if (here == null) {
             return false;
         }
-        var log = here.getRaftLog();
-        long needed = Math.min(log.getFlushIndex() + 1, log.getNextIndex() - 1);
+        long flushed = here.getRaftLog().getFlushIndex();
+        long needed = measuring.hasEntriesAfter(flushed, group.name(), here.getRaftLog()) ? flushed + 1 : flushed;
         long ahead = PeerContacts.ofMembers(here).stream()
                 .filter(contact ->
                         contact.millis() < ReplicationWatchdog.CONTACT_MILLIS_MAX && contact.matchIndex() >= needed)

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.ratis.server.raftlog.RaftLog;
 
 /** Produces this node's {@link ServiceReport}. Used by one thread, four times a second, and never blocks. */
 final class ServiceMeasurement {
@@ -44,6 +45,7 @@ final class ServiceMeasurement {
     private final RoundTrips roundTrips;
     private final DiskLatency disk = new DiskLatency();
     private final Map<ClusterNode, ProbeSeries> series = new HashMap<>();
+    private final Map<String, Long> exceededIndexes = new HashMap<>();
     private List<ProbeResult> results = List.of();
     private long syncMillis = -1;
     private long uptimeMillis;
@@ -68,7 +70,8 @@ final class ServiceMeasurement {
         saturatedChecks = (saturatedChecks << 1) | (!isLate && Saturation.isSaturated() ? 1 : 0);
         portWaitMillis = sensors.isPortWaiting().getAsBoolean() ? portWaitMillis + stepMillis : 0;
         var waiting = groups.stream().flatMap(this::waitingPosition).toList();
-        stallMillis = disk.stallMillis(waiting, stepMillis);
+        long waitedMillis = disk.stallMillis(waiting, stepMillis);
+        stallMillis = groups.stream().anyMatch(group -> group.division() != null) ? waitedMillis : -1;
     }
 
     ServiceReport report() {
@@ -96,13 +99,25 @@ final class ServiceMeasurement {
             return Stream.of(
                     new DiskLatency.Position(group.name(), group.state().index()));
         }
-        var flushed = new DiskLatency.Position(group.name(), here.getRaftLog().getFlushIndex());
-        // Reading the last entry takes the log's lock, which Ratis holds once a stall has filled its queue of writes.
-        if (disk.isWaiting(flushed)) {
-            return Stream.of(flushed);
+        long flushed = here.getRaftLog().getFlushIndex();
+        return hasEntriesAfter(flushed, group.name(), here.getRaftLog())
+                ? Stream.of(new DiskLatency.Position(group.name(), flushed))
+                : Stream.empty();
+    }
+
+    /**
+     * Reading the last entry takes the log's lock, which Ratis holds once a stall has filled its queue of writes. The
+     * result is therefore remembered for a committed index, since entries after it can only be replaced by others.
+     */
+    boolean hasEntriesAfter(long index, String group, RaftLog log) {
+        if (Long.valueOf(index).equals(exceededIndexes.get(group))) {
+            return true;
         }
-        var last = here.getRaftLog().getLastEntryTermIndex();
-        return last != null && flushed.index() < last.getIndex() ? Stream.of(flushed) : Stream.empty();
+        boolean isCommitted = index <= log.getLastCommittedIndex();
+        var last = log.getLastEntryTermIndex();
+        boolean isExceeded = last != null && index < last.getIndex();
+        exceededIndexes.compute(group, (_, _) -> isExceeded && isCommitted ? index : null);
+        return isExceeded;
     }
 
     /**

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param isBusy whether it has just started or has more work than processors, which explains slow responses
  * @param isPaused whether most of its recent checks were late, because its process was not running
  * @param portWaitMillis for how long its connection to its own HTTP port has been waiting
- * @param stallMillis for how long one of its groups has been waiting for the disk
+ * @param stallMillis for how long one of its groups has been waiting for the disk; -1 if it has no replica
  * @param recentStallMillis the sum of such waits in the last 8 s
  * @param syncMillis the median of its recent log syncs; -1 if there were too few
  * @param auditFailure why it cannot write its audit trail; null if it can

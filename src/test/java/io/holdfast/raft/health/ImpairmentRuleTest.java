@@ -174,6 +174,16 @@ class ImpairmentRuleTest {
     }
 
     @Test
+    void nodesWithoutReplicasDoNotSingleOutSharedStorage() {
+        SEEDS.forEach(seed -> {
+            create(seed);
+            nodes.forEach((node, member) -> member.stallMillis = node.compareTo("n3") <= 0 ? 6_000 : -1);
+
+            assertThat(judge("n1")).isEmpty();
+        });
+    }
+
+    @Test
     void shortStallsAddUpUnlessAllNodesHaveThem() {
         create(1);
         nodes.get("n1").recentStallMillis = 2_000;

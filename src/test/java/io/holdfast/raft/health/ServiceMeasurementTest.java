@@ -9,7 +9,9 @@ import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.storage.SyncTimer;
 import java.util.List;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.LifeCycle;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ServiceMeasurementTest {
@@ -17,20 +19,42 @@ class ServiceMeasurementTest {
     private final LocalGroup group = mock(RETURNS_DEEP_STUBS);
     private final ServiceMeasurement measurement = new ServiceMeasurement(
             new NodeHealth.Sensors(() -> false, mock(), mock(), new SyncTimer()), mock(), mock());
+    private final RaftLog log = group.division().getRaftLog();
+
+    @BeforeEach
+    void run() {
+        when(group.name()).thenReturn("data-0");
+        when(group.division().getInfo().getLifeCycleState()).thenReturn(LifeCycle.State.RUNNING);
+        when(log.getFlushIndex()).thenReturn(7L);
+    }
 
     @Test
     void stallIsMeasuredWithoutTheLockOfTheLog() {
-        var log = group.division().getRaftLog();
-        when(group.division().getInfo().getLifeCycleState()).thenReturn(LifeCycle.State.RUNNING);
-        when(log.getFlushIndex()).thenReturn(7L);
+        when(log.getLastCommittedIndex()).thenReturn(7L);
         when(log.getLastEntryTermIndex())
                 .thenReturn(TermIndex.valueOf(1, 8))
                 .thenThrow(new AssertionError("the log is locked"));
 
-        for (int check = 0; check < 9; check++) {
-            measurement.check(List.of(group), 250);
-        }
+        assertThat(stallAfterNineChecks(List.of(group))).isEqualTo(2_000);
+    }
 
-        assertThat(measurement.report().stallMillis()).isEqualTo(2_000);
+    @Test
+    void logThatIsReplacedUpToItsFlushIndexIsNotStalled() {
+        when(log.getLastCommittedIndex()).thenReturn(6L, 7L);
+        when(log.getLastEntryTermIndex()).thenReturn(TermIndex.valueOf(1, 8), TermIndex.valueOf(2, 7));
+
+        assertThat(stallAfterNineChecks(List.of(group))).isZero();
+    }
+
+    @Test
+    void nodeWithoutReplicasReportsNoMeasurement() {
+        assertThat(stallAfterNineChecks(List.of())).isEqualTo(-1);
+    }
+
+    private long stallAfterNineChecks(List<LocalGroup> groups) {
+        for (int check = 0; check < 9; check++) {
+            measurement.check(groups, 250);
+        }
+        return measurement.report().stallMillis();
     }
 }
