@@ -13,7 +13,7 @@ public final class JvmTuning {
     public static final List<String> G1 = List.of(
             "-XX:+UseG1GC",
             "-XX:MaxGCPauseMillis=30",
-            "-XX:G1PeriodicGCInterval=60000",
+            "-XX:G1PeriodicGCInterval=20000",
             "-XX:TrimNativeHeapInterval=60000");
 
     /** The compiler options of the container image and the packages. */
