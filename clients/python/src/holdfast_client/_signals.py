@@ -56,7 +56,8 @@ def _intercept(
     interception: _Interception, background_loop: asyncio.AbstractEventLoop | None
 ) -> Iterator[asyncio.Event]:
     interception.consumers += 1
-    _wake_event_loop(interception)
+    if interception.consumers == 1:
+        _wake_event_loop(interception)
     try:
         yield interception.stop
     finally:
