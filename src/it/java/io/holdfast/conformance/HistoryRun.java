@@ -171,9 +171,18 @@ final class HistoryRun {
 
     private JsonNode awaitDrain() throws InterruptedException {
         var deadline = Instant.now().plus(DRAIN_TIMEOUT);
+        var changed = Instant.now();
+        JsonNode counts = null;
         while (true) {
             var stats = cluster.require("GET", queue + "/stats", Map.of());
             if (JsonPatterns.matches(DRAINED, stats)) {
+                return stats;
+            }
+            if (!stats.required("counts").equals(counts)) {
+                counts = stats.required("counts");
+                changed = Instant.now();
+            } else if (Instant.now().isAfter(changed.plus(HistoryVerdict.STUCK_TIME))) {
+                violations.put(HistoryVerdict.STUCK, stats);
                 return stats;
             }
             if (Instant.now().isAfter(deadline) || violations.containsKey("error")) {

@@ -29,6 +29,18 @@ class HistoryVerdictTest {
     }
 
     @Test
+    void stallDoesNotExcuseAStuckQueue() {
+        assertThatThrownBy(() -> verdict.add("run", Map.of(HistoryVerdict.STUCK, 7), STALL))
+                .isInstanceOf(AssertionError.class);
+    }
+
+    @Test
+    void stallOfHalfAMinuteMayExplainAStuckQueue() {
+        assertThat(verdict.add("run", Map.of(HistoryVerdict.STUCK, 7), Duration.ofSeconds(30)))
+                .isFalse();
+    }
+
+    @Test
     void stallsDoNotExcuseViolationsInEveryRun() {
         for (int run = 1; run < 4; run++) {
             assertThat(verdict.add("run", CANCELLED, STALL)).isFalse();
