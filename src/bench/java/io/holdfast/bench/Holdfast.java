@@ -115,8 +115,8 @@ record Holdfast(Options options) implements Contender {
     }
 
     private List<String> command(Nodes nodes, Path jar, int node, int port, String members) throws IOException {
-        var command = new ArrayList<String>();
-        command.add(Programs.java());
+        // The image and the packages limit the arenas too, which affects the resident memory.
+        var command = new ArrayList<>(List.of("env", "MALLOC_ARENA_MAX=2", Programs.java()));
         if (!options.defaultGroups()) {
             // the default of ./holdfast up; placed before the Java options, so that they can override it
             command.add("-Dholdfast.data-groups=" + System.getenv().getOrDefault("HOLDFAST_DATA_GROUPS", "1"));
