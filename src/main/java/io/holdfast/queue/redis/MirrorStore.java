@@ -12,6 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
@@ -125,6 +128,7 @@ final class MirrorStore {
 
     private static final int REMOVALS_MAX = 100;
     private static final int SCAN_PAGE = 1_000;
+    private static final int CONCURRENT_READS = 50;
 
     private final RedisCalls calls;
     private final CircuitBreaker breaker;
@@ -137,8 +141,12 @@ final class MirrorStore {
     }
 
     private <T extends @Nullable Object> T ask(Function<RedisConnection, T> question) {
+        return throughBreaker(() -> calls.run(question));
+    }
+
+    private <T extends @Nullable Object> T throughBreaker(Supplier<T> call) {
         try {
-            return breaker.executeSupplier(() -> calls.run(question));
+            return breaker.executeSupplier(call);
         } catch (CallNotPermittedException | DataAccessException e) {
             // The innermost cause has the error message of Redis.
             var why =
@@ -240,7 +248,25 @@ final class MirrorStore {
     }
 
     Extent extent(MirrorStream stream) {
-        List<byte[]> reply = eval(EXTENT, ReturnType.MULTI, keys.stream(stream), List.of());
+        return ask(redis -> extent(redis, stream));
+    }
+
+    /**
+     * Reads many extents with overlapping calls on the shared connection. One script for all would fail on a Redis that
+     * distributes its keys.
+     */
+    Map<MirrorStream, Extent> extents(List<MirrorStream> streams) {
+        if (streams.isEmpty()) {
+            return Map.of();
+        }
+        return throughBreaker(() -> streams.stream()
+                .gather(Gatherers.mapConcurrent(
+                        CONCURRENT_READS, stream -> Map.entry(stream, calls.run(redis -> extent(redis, stream)))))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+    }
+
+    private Extent extent(RedisConnection redis, MirrorStream stream) {
+        List<byte[]> reply = redis.scriptingCommands().eval(EXTENT, ReturnType.MULTI, 1, keys.stream(stream));
         return new Extent(MirrorRow.number(text(reply.getFirst())), Long.parseLong(text(reply.getLast())));
     }
 

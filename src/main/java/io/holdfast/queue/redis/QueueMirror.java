@@ -11,6 +11,7 @@ import io.holdfast.cluster.RaftRole;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueQuery.ListShards;
 import io.holdfast.queue.Shard;
+import io.holdfast.queue.redis.MirrorStore.Extent;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -37,8 +38,11 @@ final class QueueMirror {
     /** How long after its start a check shows that the mirror is complete, even if the next one is slow or stuck. */
     private static final long CHECK_VALID_MILLIS = Duration.ofSeconds(90).toMillis();
 
-    /** How long a check may delay the next round. It takes a round trip to Redis for each shard. */
+    /** How long a check may delay the next round with visits of shards, which may need repairs. */
     private static final long CHECK_SLICE_MILLIS = 100;
+
+    /** The number of shards whose extents a check reads in one round. */
+    private static final int CHECK_SLICE_SHARDS = 200;
 
     private static final long NEVER = Long.MIN_VALUE / 2;
 
@@ -123,15 +127,23 @@ final class QueueMirror {
 
     /** Checks the next shards; returns whether more work is pending. */
     private boolean continueCheck() {
+        var slice = unchecked.stream()
+                .limit(CHECK_SLICE_SHARDS)
+                .map(Map.Entry::getValue)
+                .toList();
+        // A shard that has moved between groups may be listed twice; its extent is valid only for the first visit.
+        var extents = new HashMap<>(store.extents(slice.stream().distinct().toList()));
         long startMillis = clock.millis();
         boolean unfinished = false;
-        while (!unchecked.isEmpty() && millisSince(startMillis) < CHECK_SLICE_MILLIS) {
+        for (var stream : slice) {
+            if (millisSince(startMillis) >= CHECK_SLICE_MILLIS) {
+                break;
+            }
             var group = unchecked.element().getKey();
-            var shard = shards.getOrDefault(group.name(), Map.of())
-                    .get(unchecked.element().getValue());
+            var shard = shards.getOrDefault(group.name(), Map.of()).get(stream);
             if (shard != null) {
                 shard.recheck();
-                if (mirror(group, shard)) {
+                if (mirror(group, shard, extents.remove(stream))) {
                     mirroredAt.remove(group.name());
                     unfinished = true;
                 }
@@ -244,13 +256,17 @@ final class QueueMirror {
                     fallBehind();
                     return false;
                 }
-                for (var mark : page.shards()) {
-                    if (!mark.temporary()) {
-                        var stream = new MirrorStream(mark.shard(), mark.topic());
-                        deleted.remove(stream);
-                        unfinished |= mirror(
-                                group, known.computeIfAbsent(stream, _ -> new ShardMirror(stream, store, clock)));
-                    }
+                var streams = page.shards().stream()
+                        .filter(mark -> !mark.temporary())
+                        .map(mark -> new MirrorStream(mark.shard(), mark.topic()))
+                        .toList();
+                var extents = store.extents(streams.stream()
+                        .filter(stream -> !known.containsKey(stream))
+                        .toList());
+                for (var stream : streams) {
+                    deleted.remove(stream);
+                    var shard = known.computeIfAbsent(stream, _ -> new ShardMirror(stream, store, clock));
+                    unfinished |= mirror(group, shard, extents.get(stream));
                 }
                 next = page.next();
             }
@@ -265,8 +281,8 @@ final class QueueMirror {
         return unfinished;
     }
 
-    private boolean mirror(DataGroup group, ShardMirror shard) {
-        var round = shard.round(group, manifest);
+    private boolean mirror(DataGroup group, ShardMirror shard, @Nullable Extent prefetched) {
+        var round = shard.round(group, manifest, prefetched);
         if (round.behind()) {
             fallBehind();
         }

@@ -82,8 +82,9 @@ final class ShardMirror {
      * Updates the stream from the shard in this node's replica.
      *
      * @param manifest receives the stream's field of the {@link MirrorManifest}, if that has to be written
+     * @param prefetched the extent of the stream, if it was read since the previous update
      */
-    Round round(DataGroup group, Map<String, Long> manifest) {
+    Round round(DataGroup group, Map<String, Long> manifest, @Nullable Extent prefetched) {
         var view = group.askLocal(new OfShard(stream.shard()));
         if (view == null) {
             throw moved(group);
@@ -98,7 +99,7 @@ final class ShardMirror {
             removing = -1;
             recheck();
         }
-        var checked = recorded < 0 ? store.extent(stream) : null;
+        var checked = prefetched == null && recorded < 0 ? store.extent(stream) : prefetched;
         if (checked != null) {
             last = checked.last();
         }

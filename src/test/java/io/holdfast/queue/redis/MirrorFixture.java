@@ -37,9 +37,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.redis.connection.RedisConfiguration;
+import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -61,6 +64,14 @@ final class MirrorFixture implements AutoCloseable {
     /** How far the clock advances whenever it is read, as if Redis were slow. */
     volatile long millisPerReading;
 
+    /** The real time by which each call to Redis is delayed. */
+    volatile Duration latency = Duration.ZERO;
+
+    /** The number of calls to Redis; those whose delays overlap count as one. */
+    final AtomicInteger roundTrips = new AtomicInteger();
+
+    private final AtomicInteger delayedCalls = new AtomicInteger();
+
     MirrorFixture(RedisServer redis, String clusterId) {
         this(RedisUser.at(redis.port()), clusterId);
     }
@@ -68,7 +79,13 @@ final class MirrorFixture implements AutoCloseable {
     /** @param way the mirror's Redis connection settings */
     MirrorFixture(RedisConfiguration way, String clusterId) {
         consensus = new InMemoryCoordinationGroup(List.of(CATALOG)).named(clusterId);
-        factory = new LettuceConnectionFactory(way, timeout.clientConfiguration());
+        factory = new LettuceConnectionFactory(way, timeout.clientConfiguration()) {
+            @Override
+            public RedisConnection getConnection() {
+                delayCall();
+                return super.getConnection();
+            }
+        };
         factory.afterPropertiesSet();
         factory.start();
         var config = CircuitBreakerConfig.custom()
@@ -84,6 +101,14 @@ final class MirrorFixture implements AutoCloseable {
                 mirror,
                 () -> new QueueRestore(consensus, groups, store, mirror.queues(), clock, () -> FeatureBound.CURRENT),
                 new MirrorProperties(true, "holdfast", Duration.ofMillis(50)));
+    }
+
+    private void delayCall() {
+        if (delayedCalls.getAndIncrement() == 0) {
+            roundTrips.incrementAndGet();
+        }
+        LockSupport.parkNanos(latency.toNanos());
+        delayedCalls.decrementAndGet();
     }
 
     void pass(Duration time) {

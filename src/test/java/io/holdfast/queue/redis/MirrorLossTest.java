@@ -191,10 +191,7 @@ class MirrorLossTest {
     @Test
     void slowCheckTakesTurnsWithNewMessagesAndStillFindsALoss() {
         connect(RedisUser.at(primary.port()));
-        for (int i = 0; i < 100; i++) {
-            cluster.ask(new Configure(new Shard(new QueueName("idle-" + i), 0), 1, 1, QueueSettings.DEFAULT));
-        }
-        cluster.mirror();
+        addIdleShards(100);
         cluster.pass(Duration.ofMinutes(1));
         cluster.millisPerReading = 10;
 
@@ -213,6 +210,30 @@ class MirrorLossTest {
 
         assertThat(state()).isEqualTo(State.KEEPING);
         assertThat(cluster.mirrored()).isEqualTo(messages);
+    }
+
+    @Test
+    void neitherANewLeaderNorACheckWaitsForARoundTripPerShard() {
+        connect(RedisUser.at(primary.port()));
+        addIdleShards(300);
+        cluster.group(JOBS).lead(false);
+        cluster.mirror();
+        evict(STREAM);
+        cluster.group(JOBS).lead(true);
+        cluster.latency = Duration.ofMillis(20);
+
+        cluster.roundTrips.set(0);
+        cluster.mirror();
+        assertThat(cluster.roundTrips).as("after a change of leader").hasValueLessThan(100);
+        assertThat(cluster.mirrored()).isEqualTo(messages);
+
+        evict(STREAM);
+        cluster.pass(Duration.ofMinutes(1));
+        cluster.roundTrips.set(0);
+        cluster.mirror();
+        assertThat(cluster.roundTrips).as("during a check").hasValueLessThan(100);
+        assertThat(cluster.mirrored()).isEqualTo(messages);
+        assertThat(state()).isEqualTo(State.KEEPING);
     }
 
     /** Redis Cloud and Redis Enterprise refuse INFO in scripts. */
@@ -376,6 +397,13 @@ class MirrorLossTest {
         send(10);
         cluster.mirror();
         assertThat(state()).isEqualTo(State.KEEPING);
+    }
+
+    private void addIdleShards(int count) {
+        for (int i = 0; i < count; i++) {
+            cluster.ask(new Configure(new Shard(new QueueName("idle-" + i), 0), 1, 1, QueueSettings.DEFAULT));
+        }
+        cluster.mirror();
     }
 
     private void changeQueue() {

@@ -506,7 +506,8 @@ class MirrorTest {
         cluster.mirror();
         numbers.forEach(number -> cluster.ask(new Cancel(JOBS, number)));
 
-        new ShardMirror(STREAM, cluster.store, InstantSource.system()).round(cluster.group(JOBS), new HashMap<>());
+        new ShardMirror(STREAM, cluster.store, InstantSource.system())
+                .round(cluster.group(JOBS), new HashMap<>(), null);
 
         assertThat(cluster.mirrored()).isEmpty();
     }
