@@ -45,8 +45,8 @@ public final class NameText {
                 ? StatusProblems.of(404)
                 : Problem.of(
                         ProblemType.NOT_FOUND,
-                        "no operation has this path; a slash in a name or key is written %2F;"
-                                + " see /swagger-ui.html for the available operations");
+                        "no operation has this path; a slash in a name or key is written %2F; "
+                                + StatusProblems.SEE_REFERENCE);
     }
 
     /** Returns why a normalized, non-empty prefix of names is invalid; null if it is valid. */

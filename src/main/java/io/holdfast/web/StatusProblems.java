@@ -3,14 +3,14 @@ package io.holdfast.web;
 /** Problems for errors of the framework or the container, of which only the HTTP status is known. */
 public final class StatusProblems {
 
+    /** Names no path, because settings and proxies can move or disable Swagger UI. */
+    public static final String SEE_REFERENCE = "see the API reference, to which the node's start page links";
+
     private StatusProblems() {}
 
     public static Problem of(int status) {
         return switch (status) {
-            case 404 ->
-                Problem.of(
-                        ProblemType.NOT_FOUND,
-                        "no operation has this path; see /swagger-ui.html for the available operations");
+            case 404 -> Problem.of(ProblemType.NOT_FOUND, "no operation has this path; " + SEE_REFERENCE);
             case 405 -> Problem.of(ProblemType.METHOD_NOT_ALLOWED, "this method is not supported here");
             case 406 -> Problem.of(ProblemType.NOT_ACCEPTABLE, "responses are JSON; accept application/json");
             case 413 -> Problem.of(ProblemType.BODY_TOO_LARGE, "send a smaller body");

@@ -127,7 +127,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
             HttpRequestMethodNotSupportedException e, HttpHeaders headers, HttpStatusCode status, WebRequest request) {
         var methods = e.getSupportedMethods();
         var detail = e.getMethod() + " is not supported here; "
-                + (methods == null ? "see /swagger-ui.html" : "use " + String.join(" or ", methods));
+                + (methods == null ? StatusProblems.SEE_REFERENCE : "use " + String.join(" or ", methods));
         return answer(Problem.of(ProblemType.METHOD_NOT_ALLOWED, detail), headers, request);
     }
 

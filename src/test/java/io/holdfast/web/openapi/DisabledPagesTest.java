@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.testing.Slow;
 import io.holdfast.web.EdgeApplication;
 import io.holdfast.web.Http;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.SpringApplication;
@@ -26,6 +27,11 @@ class DisabledPagesTest {
             assertThat(http.get("/api/v1/locks").status()).isEqualTo(200);
             assertThat(http.get("/swagger-ui.html").status()).isEqualTo(404);
             assertThat(http.get("/swagger-ui/index.html").status()).isEqualTo(404);
+            for (var unknown : List.of("/api/v1/unknown", "/api/v1/unknown/a/b")) {
+                assertThat(http.get(unknown).string("detail"))
+                        .startsWith("no operation has this path")
+                        .doesNotContain("swagger-ui");
+            }
             // GET would generate the document, which takes seconds.
             assertThat(http.delete("/v3/api-docs").status()).isEqualTo(document ? 405 : 404);
             var links = http.get("/").json().path("links");
