@@ -1,6 +1,7 @@
 package io.holdfast.security;
 
 import io.holdfast.core.AccessRole;
+import io.holdfast.core.AccessRule;
 import io.holdfast.web.ActuatorPaths;
 import io.holdfast.web.Caller;
 import io.holdfast.web.PathPrefix;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Protects every path that is neither in the API nor a public page. Health is public, and some of Actuator's endpoints
- * are open to readers or to all operators; any other path needs an operator without rules. The framework decides who
+ * are open to readers or to all operators; any other path needs an operator of all resources. The framework decides who
  * sees health details, by the principal and role that this filter provides.
  */
 final class ManagementFilter extends HttpFilter {
@@ -64,11 +65,23 @@ final class ManagementFilter extends HttpFilter {
             case "prometheus", "metrics" -> requireAllMetrics(caller);
             case ActuatorPaths.INDEX, "info", "raft" -> AccessCheck.refuseMetricsRole(caller);
             // Unlike a heap dump or the environment, these reveal neither secrets nor other tenants' data.
-            case "sbom", "loggers", "beans", "conditions", "mappings", "scheduledtasks" ->
-                caller.require(AccessRole.OPERATOR);
+            case "sbom",
+                    "loggers",
+                    "beans",
+                    "conditions",
+                    "mappings",
+                    "scheduledtasks",
+                    "startup",
+                    "threaddump",
+                    "circuitbreakers",
+                    "bulkheads",
+                    "ratelimiters",
+                    "retries",
+                    "timelimiters" -> caller.require(AccessRole.OPERATOR);
+            case "shutdown" -> caller.require(AccessRole.OPERATOR, "cluster", "");
             case null, default -> {
                 caller.require(AccessRole.OPERATOR);
-                if (!caller.access().isEverywhere()) {
+                if (!caller.access().allows(AccessRole.OPERATOR, AccessRule.ANY, "")) {
                     throw caller.forbidden(
                             "use this path, which is outside the API; use an operator's key without rules");
                 }

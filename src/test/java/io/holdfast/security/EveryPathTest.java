@@ -31,7 +31,17 @@ class EveryPathTest {
     private static final String PUBLIC =
             "/|/(ping|error|livez|readyz|cli/holdfast)|/(console|docs/ui|docs/swagger-ui|spec).*";
     private static final List<String> EVERYONE = List.of(
-            "anonymous", "metrics", "reader queue:t.", "reader", "writer", "operator queue:t.", "operator", "admin");
+            "anonymous",
+            "metrics",
+            "reader queue:t.",
+            "reader",
+            "writer",
+            "operator queue:t.",
+            "operator cluster:",
+            "operator *:t.",
+            "operator *:",
+            "operator",
+            "admin");
 
     private final List<WebServerInitializedEvent> servers = new CopyOnWriteArrayList<>();
     private final Map<String, String[]> credentials = new HashMap<>();
@@ -119,7 +129,8 @@ class EveryPathTest {
     private static List<String> callersOf(String endpoint) {
         return switch (endpoint) {
             case "/up", "/up/x" -> EVERYONE;
-            case "/up/scrape", "/metrics", "/metrics/x" -> List.of("metrics", "reader", "writer", "operator", "admin");
+            case "/up/scrape", "/metrics", "/metrics/x" ->
+                List.of("metrics", "reader", "writer", "operator *:", "operator", "admin");
             case "", "/", "/info", "/raft" -> EVERYONE.subList(2, EVERYONE.size());
             case "/sbom",
                     "/sbom/x",
@@ -128,8 +139,16 @@ class EveryPathTest {
                     "/beans",
                     "/conditions",
                     "/mappings",
-                    "/scheduledtasks" -> List.of("operator queue:t.", "operator", "admin");
-            default -> List.of("operator", "admin");
+                    "/scheduledtasks",
+                    "/threaddump",
+                    "/circuitbreakers",
+                    "/circuitbreakers/x",
+                    "/bulkheads",
+                    "/ratelimiters",
+                    "/retries",
+                    "/timelimiters" -> EVERYONE.subList(EVERYONE.indexOf("operator queue:t."), EVERYONE.size());
+            case "/shutdown" -> List.of("operator cluster:", "operator *:", "operator", "admin");
+            default -> List.of("operator *:", "operator", "admin");
         };
     }
 
