@@ -4,8 +4,6 @@ server:
   address: 127.0.0.1
   port: 8080
   shutdown: graceful
-  # On Kubernetes, the default would let any pod choose its audited address with X-Forwarded-For.
-  forward-headers-strategy: none
   max-http-request-header-size: 8KB
   tomcat:
     # No limit on the number of requests per connection.

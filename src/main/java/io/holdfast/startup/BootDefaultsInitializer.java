@@ -1,6 +1,6 @@
 package io.holdfast.startup;
 
-import java.util.Map;
+import java.util.HashMap;
 import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
@@ -15,13 +15,16 @@ final class BootDefaultsInitializer implements ApplicationContextInitializer<Con
     @Override
     public void initialize(ConfigurableApplicationContext context) {
         var environment = context.getEnvironment();
+        var defaults = new HashMap<String, Object>();
         // A management port would listen on all interfaces. Without such a port, Boot rejects this property.
         if (ManagementPortType.get(environment) == ManagementPortType.DIFFERENT && !isProtected(environment)) {
-            environment
-                    .getPropertySources()
-                    .addLast(new MapPropertySource(
-                            "managementAddress", Map.of("management.server.address", "${server.address:}")));
+            defaults.put("management.server.address", "${server.address:}");
         }
+        // On Kubernetes, any pod could choose its audited address with X-Forwarded-For, unless the proxies are named.
+        if (!environment.containsProperty("server.tomcat.remoteip.internal-proxies")) {
+            defaults.put("server.forward-headers-strategy", "none");
+        }
+        environment.getPropertySources().addLast(new MapPropertySource("bootDefaults", defaults));
         // Many beans check settings, answer peers or run tasks, although no other bean depends on them.
         LazyInitializationExcludeFilter ownBeans =
                 (_, definition, _) -> definition instanceof AnnotatedBeanDefinition declared
