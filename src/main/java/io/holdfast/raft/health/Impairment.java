@@ -4,6 +4,7 @@ import io.holdfast.cluster.Symptom.Cause;
 import io.holdfast.diagnosis.Finding;
 import io.holdfast.diagnosis.FindingCode;
 import io.holdfast.diagnosis.FindingSubject;
+import org.springframework.util.StringUtils;
 
 /**
  * The verdict that a running node does not serve as well as the others.
@@ -22,7 +23,11 @@ record Impairment(Cause cause, String detail, boolean isUnready) {
             case HTTP_BLOCKED, HTTP_TIMEOUT, HTTP_ERROR -> FindingCode.HTTP_BLOCKED;
             default -> FindingCode.NODE_IMPAIRED;
         };
-        return new Finding(code, FindingSubject.node(node), describe(node) + '.', remedy());
+        return new Finding(
+                code,
+                FindingSubject.node(node),
+                StringUtils.trimTrailingCharacter(describe(node), '.') + '.',
+                remedy());
     }
 
     String describe(String node) {
@@ -44,7 +49,9 @@ record Impairment(Cause cause, String detail, boolean isUnready) {
         return switch (cause) {
             case HTTP_BLOCKED ->
                 "Close idle connections of its clients, or raise server.tomcat.max-connections. Otherwise check its firewall, open files and CPU.";
-            case HTTP_TIMEOUT, HTTP_ERROR ->
+            case HTTP_ERROR ->
+                "Correct the certificate, DNS entry or firewall that the error points to. If the URL is wrong, correct it in the node's holdfast.cluster.members and restart the node.";
+            case HTTP_TIMEOUT ->
                 "Allow connections to that URL in the firewall, or correct it in the node's holdfast.cluster.members and restart the node. Otherwise check its DNS entry, its certificate and server.tomcat.max-connections.";
             case CERTIFICATE ->
                 "Issue a new one and replace the node's files. Without reload-on-update, restart the node.";
@@ -52,7 +59,7 @@ record Impairment(Cause cause, String detail, boolean isUnready) {
             case SECRET ->
                 "Restart it with the holdfast.security.cluster-secret of the other nodes. During a change of the secret, restart the remaining nodes instead.";
             case FORWARDING ->
-                "Allow its connections to that URL. Otherwise check its name lookups and the CAs that it trusts.";
+                "Allow its connections to that URL. Otherwise check its name lookups, the CAs that it trusts, its open files and its free local ports.";
             case AUDIT ->
                 "Free space on the volume of its audit directory, or repair it. The node then recovers by itself.";
             case STALLED_DISK, SLOW_DISK ->

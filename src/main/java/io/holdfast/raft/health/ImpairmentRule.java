@@ -70,8 +70,13 @@ final class ImpairmentRule {
 
     private void addAll(
             Map<String, Impairment> verdicts, BiFunction<String, ServiceReport, Optional<Impairment>> check) {
-        reports.forEach(
-                (node, report) -> check.apply(node, report).ifPresent(found -> verdicts.putIfAbsent(node, found)));
+        reports.forEach((node, report) ->
+                check.apply(node, report).ifPresent(found -> verdicts.merge(node, found, ImpairmentRule::prevailing)));
+    }
+
+    /** The first verdict on a node prevails, unless it would keep a node ready whose requests fail. */
+    private static Impairment prevailing(Impairment first, Impairment second) {
+        return second.isUnready() && !first.isUnready() ? second : first;
     }
 
     /** What half of the nodes have in common is a property of the cluster, and no transfer would help. */
@@ -147,8 +152,9 @@ final class ImpairmentRule {
                 || observations(leader).stream().noneMatch(seen -> seen.result().isSteady())) {
             return Optional.empty();
         }
+        boolean mayBeLate = report.isBusy() || report.isPaused() || ofLeader.isBusy();
         return resultFor(leader, report)
-                .flatMap(result -> lastingFailure(result, FORWARDING_ROUNDS, report.isBusy() || ofLeader.isBusy())
+                .flatMap(result -> lastingFailure(result, FORWARDING_ROUNDS, mayBeLate)
                         .flatMap(failure -> impaired(
                                 Cause.FORWARDING,
                                 failure.detail(),

@@ -228,6 +228,19 @@ class ImpairmentRuleTest {
         assertThat(judge("n1").get("n1").detail()).contains("paused");
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"HTTP_BLOCKED", "HTTP_TIMEOUT", "HTTP_ERROR", "SLOW_DISK"})
+    void nodeThatCannotForwardIsUnreadyDespiteAMilderFault(Cause milder) {
+        var random = create(1);
+        plant("n2", milder, random);
+        plant("n2", Cause.FORWARDING, random);
+
+        var verdict = judge("n1").get("n2");
+
+        assertThat(verdict.cause()).isEqualTo(Cause.FORWARDING);
+        assertThat(verdict.isUnready()).isTrue();
+    }
+
     @Test
     void pausesOfAllProcessesImpairNone() {
         create(1);
