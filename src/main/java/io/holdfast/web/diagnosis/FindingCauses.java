@@ -2,6 +2,7 @@ package io.holdfast.web.diagnosis;
 
 import static io.holdfast.diagnosis.FindingCode.DISK_FULL;
 import static io.holdfast.diagnosis.FindingCode.GROUP_SATURATED;
+import static io.holdfast.diagnosis.FindingCode.HTTP_BLOCKED;
 import static io.holdfast.diagnosis.FindingCode.LIMIT_REACHED;
 import static io.holdfast.diagnosis.FindingCode.LINK_BLOCKED;
 import static io.holdfast.diagnosis.FindingCode.MAJORITY_LOST;
@@ -42,6 +43,8 @@ final class FindingCauses {
         return switch (effect.code()) {
             case DIAGNOSIS_INCOMPLETE -> Set.of(NODE_NOT_MEMBER, LINK_BLOCKED, UPGRADE_UNFINISHED);
             case NODE_NOT_FOLLOWING -> Set.of(LINK_BLOCKED, NO_LEADER);
+            // A congested node looks distant to the others, which must not be restarted for that.
+            case ELECTION_TIMEOUT_UNSUITABLE -> Set.of(NODE_IMPAIRED);
             case MEMBERSHIP_STALLED, SCHEDULE_LATE -> Set.of(MAJORITY_LOST);
             case LIMIT_NEAR -> effect.subject().name().equals("state-memory") ? Set.of(MEMORY_FULL) : Set.of();
             case MIRROR_INCOMPLETE ->
@@ -56,7 +59,7 @@ final class FindingCauses {
         return switch (effect) {
             case NODE_DOWN -> Set.of(NODE_FOREIGN);
             case DIAGNOSIS_INCOMPLETE -> Set.of(NODE_DOWN, NODE_FOREIGN, NODE_IMPAIRED);
-            case NODE_NOT_FOLLOWING -> Set.of(NODE_NOT_MEMBER, NODE_IMPAIRED, REPLICA_DIVERGED);
+            case NODE_NOT_FOLLOWING -> Set.of(NODE_NOT_MEMBER, NODE_IMPAIRED, HTTP_BLOCKED, REPLICA_DIVERGED);
             case REDIS_UNAVAILABLE -> Set.of(REDIS_REPLICA);
             case QUEUE_ALMOST_FULL -> Set.of(QUEUE_FULL);
             default -> Set.of();
