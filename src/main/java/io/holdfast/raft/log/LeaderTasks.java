@@ -124,8 +124,9 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
     }
 
     private void wakeSleepers() {
-        for (var sleeper : sleepers) {
-            sleepers.remove(sleeper);
+        for (var remaining = sleepers.iterator(); remaining.hasNext(); ) {
+            var sleeper = remaining.next();
+            remaining.remove();
             sleeper.run();
         }
     }
