@@ -31,15 +31,22 @@ public record NodeRuntime(InstantSource clock, long heapBytes, Supplier<Socket> 
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
 
     private static void exitProcess(int code) {
-        Thread.ofPlatform().daemon().start(() -> {
-            try {
-                Thread.sleep(EXIT_TIMEOUT);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+        try {
+            Thread.ofPlatform().daemon().start(() -> haltAfterTimeout(code));
+        } catch (OutOfMemoryError _) {
+            // The process has reached its limit of threads, so the shutdown hooks could not run either.
             halt(code);
-        });
+        }
         System.exit(code);
+    }
+
+    private static void haltAfterTimeout(int code) {
+        try {
+            Thread.sleep(EXIT_TIMEOUT);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        halt(code);
     }
 
     /** {@link Runtime#halt} runs the destructors of RocksDB, which wait for its threads, and so for a hung disk. */

@@ -17,6 +17,7 @@ import io.holdfast.replica.EntryOutcome;
 import io.holdfast.replica.LogEntry;
 import io.holdfast.store.DurableIndex;
 import io.holdfast.testing.Replicas;
+import io.holdfast.testing.ThreadLimit;
 import io.holdfast.wire.Codec;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -111,6 +112,16 @@ class TruncationTest {
 
         machine.flush(6).get();
         assertThat(stored()).isEqualTo(6);
+    }
+
+    /** An error would end Ratis' log writer for good. */
+    @Test
+    void flushStoresTheDurableIndexItselfIfNoThreadCanStart() throws Exception {
+        try (var _ = new ThreadLimit()) {
+            machine.flush(7).get();
+        }
+
+        assertThat(durableIndex.value()).isEqualTo(7);
     }
 
     /** The log reports the old entries as flushed until their files are truncated. */

@@ -390,12 +390,17 @@ public final class ReplicaStateMachine extends BaseStateMachine {
         }
         if (durableIndex.isStoredAtOnce()) {
             storeDurableIndex();
-        } else {
+            return;
+        }
+        try {
             // Not a virtual thread: on a disk that hangs, it would hold a carrier that requests need.
             Thread.ofPlatform().daemon().name("durable-index").start(() -> {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(STORE_MILLIS));
                 storeDurableIndex();
             });
+        } catch (OutOfMemoryError _) {
+            // The process has reached its limit of threads. An error would silently end Ratis' log writer.
+            storeDurableIndex();
         }
     }
 

@@ -26,6 +26,8 @@ public final class LeadershipTransfer {
     private static final long TRANSFER_MILLIS = 2_000;
     private static final long CONSENT_MILLIS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfer.class);
+    private static final Executor THREADS =
+            task -> Thread.ofPlatform().daemon().name("leadership-transfer").start(task);
 
     /** The result of an attempt. */
     public enum Outcome {
@@ -42,25 +44,11 @@ public final class LeadershipTransfer {
     private final PeerDirectory peerDirectory;
     private final PeerClients peerClients;
     private final Function<LocalGroup, List<String>> successors;
-    private final Executor threads;
     private final Map<String, CompletableFuture<Outcome>> running = new ConcurrentHashMap<>();
 
     /** @param successors returns the eligible peers, best first */
     LeadershipTransfer(
             PeerDirectory peerDirectory, PeerClients peerClients, Function<LocalGroup, List<String>> successors) {
-        this(
-                peerDirectory,
-                peerClients,
-                successors,
-                task -> Thread.ofPlatform().daemon().name("leadership-transfer").start(task));
-    }
-
-    LeadershipTransfer(
-            PeerDirectory peerDirectory,
-            PeerClients peerClients,
-            Function<LocalGroup, List<String>> successors,
-            Executor threads) {
-        this.threads = threads;
         this.peerDirectory = peerDirectory;
         this.peerClients = peerClients;
         this.successors = successors;
@@ -80,7 +68,7 @@ public final class LeadershipTransfer {
         }
         // The first stage also turns the failure to start a thread into a result.
         var _ = CompletableFuture.completedFuture(group)
-                .thenApplyAsync(led -> transfer(led, reason, isAcceptable), threads)
+                .thenApplyAsync(led -> transfer(led, reason, isAcceptable), THREADS)
                 .exceptionally(e -> {
                     LOG.warn(
                             "leadership group={} could not be handed over, although {}: {}",

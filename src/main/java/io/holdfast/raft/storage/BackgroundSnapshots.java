@@ -212,7 +212,12 @@ public final class BackgroundSnapshots {
         });
         round = task;
         wanted = false;
-        Thread.ofPlatform().daemon().name("snapshot-" + at.getIndex()).start(task);
+        try {
+            Thread.ofPlatform().daemon().name("snapshot-" + at.getIndex()).start(task);
+        } catch (OutOfMemoryError _) {
+            // The process has reached its limit of threads, and only the task unfreezes the stores.
+            task.run();
+        }
     }
 
     private static void logDuration(TermIndex at, long begun, long frozen) {

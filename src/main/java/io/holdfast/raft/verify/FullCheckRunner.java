@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +27,7 @@ final class FullCheckRunner {
     private final long intervalMillis;
     private final FeatureLevel featureLevel;
     private final Map<String, Long> proposedNanos = new HashMap<>();
-    private final AtomicBoolean isHashing = new AtomicBoolean();
+    private @Nullable Thread hashing;
 
     /** @param interval zero if checks are not to be started periodically */
     FullCheckRunner(Duration interval, FeatureLevel featureLevel) {
@@ -39,9 +39,9 @@ final class FullCheckRunner {
     void tick(ReplicaComparison replica) {
         proposeIfDue(replica);
         var check = replica.hashes().fullCheck();
-        if (check != null && check.isPending() && isHashing.compareAndSet(false, true)) {
+        if (check != null && check.isPending() && (hashing == null || !hashing.isAlive())) {
             // Not a virtual thread: it would hold a carrier while it reads the database.
-            Thread.ofPlatform()
+            hashing = Thread.ofPlatform()
                     .daemon()
                     .name("full-check")
                     .start(() -> hash(replica.group().name(), check));
@@ -59,8 +59,6 @@ final class FullCheckRunner {
                     check.ageMillis());
         } catch (RuntimeException e) {
             LOG.warn("the full check of group={} at index={} has failed", group, check.index(), e);
-        } finally {
-            isHashing.set(false);
         }
     }
 

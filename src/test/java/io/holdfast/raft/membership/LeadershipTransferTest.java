@@ -18,6 +18,7 @@ import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.plan.TransferReason;
+import io.holdfast.testing.ThreadLimit;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -78,16 +79,11 @@ class LeadershipTransferTest {
 
     @Test
     void transferWithoutAThreadFailsAndDoesNotBlockTheNext() {
-        var isExhausted = new AtomicBoolean(true);
-        var limited = new LeadershipTransfer(directory, peers, _ -> List.of("n2"), task -> {
-            if (isExhausted.getAndSet(false)) {
-                throw new OutOfMemoryError("unable to create native thread");
-            }
-            task.run();
-        });
+        try (var _ = new ThreadLimit()) {
+            assertOutcome(transfer.start(group, TransferReason.FAILED_SERVICE), Outcome.FAILED);
+        }
 
-        assertOutcome(limited.start(group, TransferReason.FAILED_SERVICE), Outcome.FAILED);
-        assertOutcome(limited.start(group, TransferReason.FAILED_SERVICE), Outcome.TRANSFERRED);
+        assertOutcome(transfer.start(group, TransferReason.FAILED_SERVICE), Outcome.TRANSFERRED);
     }
 
     @Test

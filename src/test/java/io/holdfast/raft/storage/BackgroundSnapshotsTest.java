@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import io.holdfast.cluster.EventFeed;
 import io.holdfast.core.Primitive;
 import io.holdfast.testing.Replicas;
+import io.holdfast.testing.ThreadLimit;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,6 +92,24 @@ class BackgroundSnapshotsTest {
             goOn.countDown();
             snapshots.close();
             assertThat(snapshots.last()).isEqualTo(5);
+        }
+    }
+
+    @Test
+    void callerWritesTheSnapshotIfNoThreadCanStart() throws IOException {
+        try (var disk = open(Files.createDirectory(data.resolve("group")))) {
+            var storage = new SnapshotStorage(false);
+            storage.init(disk);
+            var snapshots = snapshots(LOCKS, storage, (_, _) -> {});
+            snapshots.loaded(-1);
+
+            try (var _ = new ThreadLimit()) {
+                snapshots.applied(null, Replicas.of(List.of(LOCKS)), TermIndex.valueOf(1, 5), 9);
+            }
+
+            assertThat(snapshots.isUnderWay()).isFalse();
+            assertThat(snapshots.last()).isEqualTo(5);
+            snapshots.close();
         }
     }
 
