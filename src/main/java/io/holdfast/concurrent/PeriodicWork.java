@@ -26,6 +26,8 @@ public enum PeriodicWork {
     /** Keeps connections for elections open on long links. */
     VOTE_STREAMS(Lane.PEERS, 1_000),
 
+    /** Checks that the process can still start a thread. */
+    THREAD_LIMIT(Lane.STATE, 1_000),
     /** Checks whether the node must exit. */
     EXIT(Lane.STATE, 250),
     /** Refreshes the node registry, the feature level, the load window and the log positions of peers. */

@@ -3,6 +3,7 @@ package io.holdfast.raft;
 import io.holdfast.cluster.ShutdownPhases;
 import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.concurrent.PeriodicWork;
+import io.holdfast.concurrent.ThreadLimitCheck;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.ReplicationWatchdog;
@@ -34,11 +35,15 @@ final class NodeLifecycle implements SmartLifecycle {
     /** The exit code of a node that must be restarted to rebuild its replicas; service managers restart it. */
     static final int REBUILD = 75;
 
+    /** The exit code at the limit of threads, which the JVM also uses when the heap is exhausted. */
+    static final int EXHAUSTED = 3;
+
     private static final Logger LOG = LoggerFactory.getLogger(NodeLifecycle.class);
 
     private final RaftNode raftNode;
     private final Map<String, ReplicationWatchdog> watchdogs = new HashMap<>();
     private final Map<String, SilentLeaderWatchdog> silentLeaders = new HashMap<>();
+    private final ThreadLimitCheck threadLimit = new ThreadLimitCheck();
     private final IntConsumer exit;
     private final List<PeriodicTask> tasks = new CopyOnWriteArrayList<>();
     private volatile boolean running;
@@ -59,6 +64,7 @@ final class NodeLifecycle implements SmartLifecycle {
             throw e;
         }
         running = true;
+        schedule(PeriodicWork.THREAD_LIMIT, threadLimit::tick);
         schedule(PeriodicWork.EXIT, this::checkExit);
         schedule(PeriodicWork.REGISTRY, () -> raftNode.clusterMembership().tick());
         schedule(PeriodicWork.STATE_CHANGES, () -> raftNode.stateChangeLogs().forEach(StateChangeLog::tick));
@@ -122,6 +128,15 @@ final class NodeLifecycle implements SmartLifecycle {
                     "this node is stopping with exit code {}: its storage has failed, so its state could diverge",
                     StorageRefusedException.EXIT_CODE);
             exit.accept(StorageRefusedException.EXIT_CODE);
+            return true;
+        }
+        // Ratis needs new threads to change its role, so this node could not even hand over its leadership.
+        if (threadLimit.hasFailed()) {
+            LOG.error(
+                    "this node is stopping with exit code {}: it cannot start threads; raise its limit of processes"
+                            + " (TasksMax, the container's pids limit or ulimit -u), and start it again",
+                    EXHAUSTED);
+            exit.accept(EXHAUSTED);
             return true;
         }
         if (raftNode.verifier().rebuild().isRestartDue()) {

@@ -1,12 +1,16 @@
 package io.holdfast.testing;
 
-/** Until it is closed, the current thread cannot create another, as if the process had reached its limit. */
+/** Fails the next creation of a thread by the current one, as if the process had reached its limit. */
 public final class ThreadLimit implements AutoCloseable {
 
     private static final ThreadLocal<Boolean> IS_REACHED = new InheritableThreadLocal<>() {
         @Override
-        protected Boolean childValue(Boolean parent) {
-            throw new OutOfMemoryError("unable to create native thread");
+        protected Boolean childValue(Boolean isReached) {
+            if (isReached) {
+                set(false);
+                throw new OutOfMemoryError("unable to create native thread");
+            }
+            return false;
         }
     };
 

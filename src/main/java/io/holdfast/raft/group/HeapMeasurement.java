@@ -1,5 +1,6 @@
 package io.holdfast.raft.group;
 
+import io.holdfast.concurrent.PlatformThreads;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
@@ -65,7 +66,7 @@ final class HeapMeasurement {
     }
 
     private static void collect() {
-        Thread.ofPlatform().daemon().name("collect").start(System::gc);
+        PlatformThreads.start("collect", System::gc);
     }
 
     /**

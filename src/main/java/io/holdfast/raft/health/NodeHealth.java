@@ -4,6 +4,7 @@ import io.holdfast.cluster.AuditStatus;
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.NodeProbe;
 import io.holdfast.cluster.Symptom.Cause;
+import io.holdfast.concurrent.PlatformThreads;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.diagnosis.Finding;
 import io.holdfast.raft.group.LocalGroup;
@@ -183,15 +184,15 @@ public final class NodeHealth {
      * if its process is repeatedly paused.
      */
     private void stepDown(LocalGroup group) {
+        abandonedGroups.add(group.name());
         LOG.warn("leadership group={} is given up, because it cannot be handed over", group.name());
-        Thread.ofPlatform().daemon().name("step-down").start(() -> {
+        PlatformThreads.start("step-down", () -> {
             try {
                 RatisServer.stepDown(Objects.requireNonNull(group.division()), STEP_DOWN_MILLIS);
             } catch (RuntimeException e) {
                 LOG.warn("leadership group={} could not be given up: {}", group.name(), e.getMessage());
             }
         });
-        abandonedGroups.add(group.name());
     }
 
     /** Whether a majority has stored the entry that this node is writing, if any, so that its disks are not stalled too. */

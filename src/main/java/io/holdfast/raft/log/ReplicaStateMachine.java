@@ -1,6 +1,7 @@
 package io.holdfast.raft.log;
 
 import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.concurrent.PlatformThreads;
 import io.holdfast.raft.config.ConsensusProperties;
 import io.holdfast.raft.storage.BackgroundSnapshots;
 import io.holdfast.raft.storage.LogBudget;
@@ -390,17 +391,12 @@ public final class ReplicaStateMachine extends BaseStateMachine {
         }
         if (durableIndex.isStoredAtOnce()) {
             storeDurableIndex();
-            return;
-        }
-        try {
+        } else {
             // Not a virtual thread: on a disk that hangs, it would hold a carrier that requests need.
-            Thread.ofPlatform().daemon().name("durable-index").start(() -> {
+            PlatformThreads.start("durable-index", () -> {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(STORE_MILLIS));
                 storeDurableIndex();
             });
-        } catch (OutOfMemoryError _) {
-            // The process has reached its limit of threads. An error would silently end Ratis' log writer.
-            storeDurableIndex();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.holdfast.raft.membership;
 
+import io.holdfast.concurrent.PlatformThreads;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
@@ -8,10 +9,8 @@ import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.plan.TransferReason;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -26,8 +25,6 @@ public final class LeadershipTransfer {
     private static final long TRANSFER_MILLIS = 2_000;
     private static final long CONSENT_MILLIS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfer.class);
-    private static final Executor THREADS =
-            task -> Thread.ofPlatform().daemon().name("leadership-transfer").start(task);
 
     /** The result of an attempt. */
     public enum Outcome {
@@ -66,21 +63,21 @@ public final class LeadershipTransfer {
         if (earlier != null) {
             return earlier.thenApply(_ -> Outcome.BUSY);
         }
-        // The first stage also turns the failure to start a thread into a result.
-        var _ = CompletableFuture.completedFuture(group)
-                .thenApplyAsync(led -> transfer(led, reason, isAcceptable), THREADS)
-                .exceptionally(e -> {
-                    LOG.warn(
-                            "leadership group={} could not be handed over, although {}: {}",
-                            group.name(),
-                            reason.description(),
-                            Objects.requireNonNullElse(e.getCause(), e).getMessage());
-                    return Outcome.FAILED;
-                })
-                .whenComplete((outcome, _) -> {
-                    running.remove(group.name(), transfer);
-                    transfer.complete(Objects.requireNonNullElse(outcome, Outcome.FAILED));
-                });
+        PlatformThreads.start("leadership-transfer", () -> {
+            var outcome = Outcome.FAILED;
+            try {
+                outcome = transfer(group, reason, isAcceptable);
+            } catch (RuntimeException e) {
+                LOG.warn(
+                        "leadership group={} could not be handed over, although {}: {}",
+                        group.name(),
+                        reason.description(),
+                        e.getMessage());
+            } finally {
+                running.remove(group.name(), transfer);
+                transfer.complete(outcome);
+            }
+        });
         return transfer;
     }
 

@@ -1,5 +1,6 @@
 package io.holdfast.raft.storage;
 
+import io.holdfast.concurrent.PlatformThreads;
 import io.holdfast.replica.Replica;
 import io.holdfast.store.RocksStorage;
 import io.holdfast.store.StoreFile;
@@ -212,12 +213,7 @@ public final class BackgroundSnapshots {
         });
         round = task;
         wanted = false;
-        try {
-            Thread.ofPlatform().daemon().name("snapshot-" + at.getIndex()).start(task);
-        } catch (OutOfMemoryError _) {
-            // The process has reached its limit of threads, and only the task unfreezes the stores.
-            task.run();
-        }
+        PlatformThreads.start("snapshot-" + at.getIndex(), task);
     }
 
     private static void logDuration(TermIndex at, long begun, long frozen) {

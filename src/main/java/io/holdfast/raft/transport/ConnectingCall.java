@@ -1,5 +1,6 @@
 package io.holdfast.raft.transport;
 
+import io.holdfast.concurrent.PlatformThreads;
 import io.holdfast.tls.NodeCertificates;
 import java.io.IOException;
 import java.net.Socket;
@@ -50,7 +51,7 @@ final class ConnectingCall<Q, A> extends ClientCall<Q, A> implements DeliveryPro
     @Override
     public void start(Listener<A> listener, Metadata headers) {
         // A platform thread: a virtual thread would queue behind client requests.
-        Thread.ofPlatform().daemon().name("peer-caller").start(() -> run(listener));
+        PlatformThreads.start("peer-caller", () -> run(listener));
     }
 
     private void run(Listener<A> listener) {

@@ -2,6 +2,7 @@ package io.holdfast.raft.verify;
 
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.FeatureLevel;
+import io.holdfast.concurrent.PlatformThreads;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Request;
 import io.holdfast.raft.backup.BackupPace;
@@ -12,7 +13,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +28,7 @@ final class FullCheckRunner {
     private final long intervalMillis;
     private final FeatureLevel featureLevel;
     private final Map<String, Long> proposedNanos = new HashMap<>();
-    private @Nullable Thread hashing;
+    private final AtomicBoolean isHashing = new AtomicBoolean();
 
     /** @param interval zero if checks are not to be started periodically */
     FullCheckRunner(Duration interval, FeatureLevel featureLevel) {
@@ -39,12 +40,9 @@ final class FullCheckRunner {
     void tick(ReplicaComparison replica) {
         proposeIfDue(replica);
         var check = replica.hashes().fullCheck();
-        if (check != null && check.isPending() && (hashing == null || !hashing.isAlive())) {
+        if (check != null && check.isPending() && isHashing.compareAndSet(false, true)) {
             // Not a virtual thread: it would hold a carrier while it reads the database.
-            hashing = Thread.ofPlatform()
-                    .daemon()
-                    .name("full-check")
-                    .start(() -> hash(replica.group().name(), check));
+            PlatformThreads.start("full-check", () -> hash(replica.group().name(), check));
         }
     }
 
@@ -59,6 +57,8 @@ final class FullCheckRunner {
                     check.ageMillis());
         } catch (RuntimeException e) {
             LOG.warn("the full check of group={} at index={} has failed", group, check.index(), e);
+        } finally {
+            isHashing.set(false);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.holdfast.web.diagnosis;
 
+import io.holdfast.concurrent.PlatformThreads;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -56,8 +57,7 @@ final class SharedComputation<T> {
         long now = System.nanoTime();
         if (run == null || (!run.thread().isAlive() && now - run.startNanos() >= reuse.toNanos())) {
             // Not a virtual thread, which would occupy one of the few carriers while it visits thousands of queues.
-            var thread =
-                    Thread.ofPlatform().daemon().name(name).start(() -> latest = new Result<>(computation.get(), now));
+            var thread = PlatformThreads.start(name, () -> latest = new Result<>(computation.get(), now));
             run = new Run(thread, now);
         }
         return run;

@@ -18,7 +18,6 @@ import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.plan.TransferReason;
-import io.holdfast.testing.ThreadLimit;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -34,9 +33,11 @@ class LeadershipTransferTest {
 
     private final LocalGroup group = mock(LocalGroup.class);
     private final PeerClients peers = mock(PeerClients.class);
-    private final PeerDirectory directory = PeerDirectory.of(
-            new NodeProperties("n1", null, "127.0.0.1", 0), new ClusterProperties("test", MEMBERS), 80);
-    private final LeadershipTransfer transfer = new LeadershipTransfer(directory, peers, _ -> List.of("n2", "n3"));
+    private final LeadershipTransfer transfer = new LeadershipTransfer(
+            PeerDirectory.of(
+                    new NodeProperties("n1", null, "127.0.0.1", 0), new ClusterProperties("test", MEMBERS), 80),
+            peers,
+            _ -> List.of("n2", "n3"));
 
     LeadershipTransferTest() {
         when(group.name()).thenReturn("data-0");
@@ -75,15 +76,6 @@ class LeadershipTransferTest {
         assertOutcome(first, Outcome.FAILED);
         assertOutcome(second, Outcome.BUSY);
         assertOutcome(transfer.start(group, TransferReason.SHUTDOWN, "n3"::equals), Outcome.TRANSFERRED);
-    }
-
-    @Test
-    void transferWithoutAThreadFailsAndDoesNotBlockTheNext() {
-        try (var _ = new ThreadLimit()) {
-            assertOutcome(transfer.start(group, TransferReason.FAILED_SERVICE), Outcome.FAILED);
-        }
-
-        assertOutcome(transfer.start(group, TransferReason.FAILED_SERVICE), Outcome.TRANSFERRED);
     }
 
     @Test

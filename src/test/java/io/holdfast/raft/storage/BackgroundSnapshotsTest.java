@@ -96,7 +96,7 @@ class BackgroundSnapshotsTest {
     }
 
     @Test
-    void callerWritesTheSnapshotIfNoThreadCanStart() throws IOException {
+    void snapshotIsWrittenAtTheLimitOfThreads() throws IOException {
         try (var disk = open(Files.createDirectory(data.resolve("group")))) {
             var storage = new SnapshotStorage(false);
             storage.init(disk);
@@ -107,9 +107,8 @@ class BackgroundSnapshotsTest {
                 snapshots.applied(null, Replicas.of(List.of(LOCKS)), TermIndex.valueOf(1, 5), 9);
             }
 
-            assertThat(snapshots.isUnderWay()).isFalse();
-            assertThat(snapshots.last()).isEqualTo(5);
             snapshots.close();
+            assertThat(snapshots.last()).isEqualTo(5);
         }
     }
 
