@@ -19,7 +19,9 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.FileSystemUtils;
 
@@ -34,6 +36,9 @@ public final class NodeHost implements AutoCloseable {
     private final InstantSource clock;
     private final ServerSocket server;
     private final Path home;
+
+    /** Unlike a killed process, such a node still closes its files, so none may start until it has exited. */
+    private final Set<EmbeddedNode> killed = ConcurrentHashMap.newKeySet();
 
     /** @param clock the wall clock of the nodes */
     public NodeHost(InstantSource clock) throws IOException {
@@ -92,6 +97,7 @@ public final class NodeHost implements AutoCloseable {
                     .map(variable -> variable.split("=", 2))
                     .forEach(pair -> environment.put(pair[0], pair[1]));
             var out = new PrintStream(socket.getOutputStream(), true, UTF_8);
+            killed.forEach(earlier -> earlier.exit().join());
             var node = new EmbeddedNode(arguments, environment, clock, out::print);
             var unused = node.exit().thenAccept(code -> out.print(secret + " " + code + "\n"));
             try {
@@ -99,6 +105,8 @@ public final class NodeHost implements AutoCloseable {
                     node.terminate();
                 }
             } finally {
+                killed.add(node);
+                var _ = node.exit().thenRun(() -> killed.remove(node));
                 node.kill();
             }
         } catch (IOException _) {
