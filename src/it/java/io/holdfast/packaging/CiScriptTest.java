@@ -29,7 +29,7 @@ class CiScriptTest {
     private static final List<String> STAGES =
             List.of("static", "unit", "clients", "conformance", "system", "recovery", "delivery", "kubernetes");
 
-    private static final int STARTS_MAX = 100;
+    private static final int STARTS_MAX = 200;
 
     @TempDir
     private Path home;
@@ -157,7 +157,7 @@ class CiScriptTest {
         var run = run(".ci/run system");
 
         assertThat(run.output())
-                .contains("within: passed", "beyond: FAILED", "101 nodes have started", "0 node processes");
+                .contains("within: passed", "beyond: FAILED", "201 nodes have started", "0 node processes");
         assertThat(run.exitCode()).isOne();
     }
 
