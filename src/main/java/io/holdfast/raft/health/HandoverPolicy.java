@@ -1,6 +1,5 @@
 package io.holdfast.raft.health;
 
-import io.holdfast.cluster.Symptom;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -19,7 +18,7 @@ final class HandoverPolicy {
     /** A handover this soon after the node has stopped declining leadership is a recurrence. */
     private static final long RECURRENCE_MILLIS = 600_000;
 
-    /** Slow responses this soon after taking a group from a slow node have probably come with its load. */
+    /** Late or missing responses this soon after taking a group from a node that had them have probably come with its load. */
     private static final long INHERITANCE_MILLIS = 30_000;
 
     private final String self;
@@ -47,8 +46,7 @@ final class HandoverPolicy {
         ledGroups = groups;
         observeSlowness(verdicts, nowMillis);
         var own = verdicts.get(self);
-        boolean isWanted =
-                own != null && groups > 0 && !(own.cause() == Symptom.Cause.SLOW_RESPONSES && isSlownessInherited);
+        boolean isWanted = own != null && groups > 0 && !(own.resemblesOverload() && isSlownessInherited);
         boolean isDeclining = nowMillis < declineUntilMillis;
         if (isWanted && !isDeclining) {
             declineMillis = nowMillis - declineUntilMillis < RECURRENCE_MILLIS ? 2 * declineMillis : DECLINE_MILLIS_MIN;
@@ -76,7 +74,7 @@ final class HandoverPolicy {
 
     private void observeSlowness(Map<String, Impairment> verdicts, long nowMillis) {
         var slow = verdicts.entrySet().stream()
-                .filter(verdict -> verdict.getValue().cause() == Symptom.Cause.SLOW_RESPONSES)
+                .filter(verdict -> verdict.getValue().resemblesOverload())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
         for (var node : slow) {

@@ -18,6 +18,11 @@ record Impairment(Cause cause, String detail, boolean isUnready) {
         return cause == Cause.SLOW_RESPONSES || cause == Cause.HTTP_TIMEOUT;
     }
 
+    /** Whether too many requests for the node's processors would look like this. */
+    boolean resemblesOverload() {
+        return isLate() || cause == Cause.HTTP_BLOCKED;
+    }
+
     Finding finding(String node) {
         var code = switch (cause) {
             case HTTP_BLOCKED, HTTP_TIMEOUT, HTTP_ERROR -> FindingCode.HTTP_BLOCKED;

@@ -6,6 +6,8 @@ import io.holdfast.cluster.Symptom.Cause;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class HandoverPolicyTest {
 
@@ -38,11 +40,13 @@ class HandoverPolicyTest {
         assertThat(offers(verdict("n1", Cause.AUDIT), true, 60_000)).isEqualTo(2);
     }
 
-    @Test
-    void slownessThatCameWithTheLeadershipIsNotPassedOnButAFailureIs() {
-        offers(verdict("n2", Cause.SLOW_RESPONSES), false, 15_000);
+    @ParameterizedTest
+    @EnumSource(names = {"SLOW_RESPONSES", "HTTP_BLOCKED", "HTTP_TIMEOUT"})
+    void overloadThatCameWithTheLeadershipIsNotPassedOnButAFailureIs(Cause symptom) {
+        offers(verdict("n2", symptom), false, 15_000);
 
-        assertThat(offers(verdict("n1", Cause.SLOW_RESPONSES), true, 3_600_000)).isZero();
+        assertThat(offers(verdict("n1", symptom), true, 3_600_000)).isZero();
+        assertThat(offers(verdict("n1", Cause.SLOW_RESPONSES), true, 60_000)).isZero();
         assertThat(offers(verdict("n1", Cause.AUDIT), true, TICK_MILLIS)).isOne();
     }
 
