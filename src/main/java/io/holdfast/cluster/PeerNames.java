@@ -1,5 +1,6 @@
 package io.holdfast.cluster;
 
+import io.holdfast.concurrent.PlatformThreads;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
@@ -9,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +40,7 @@ public final class PeerNames {
     private static final long SLOW_MILLIS = 2_000;
 
     /** Platform threads: the system's resolver would block the carrier of a virtual one. */
-    private static final Executor LOOKUPS = Executors.newCachedThreadPool(
-            Thread.ofPlatform().daemon().name("peer-lookup").factory());
+    private static final Executor LOOKUPS = PlatformThreads.pool("peer-lookup");
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerNames.class);
 

@@ -46,7 +46,7 @@ final class PeriodicThread {
     synchronized void add(PeriodicTask task, long dueNanos) {
         deadlines.put(task, dueNanos - originNanos);
         if (thread == null) {
-            thread = Thread.ofPlatform().daemon().name(name).start(this::run);
+            thread = PlatformThreads.start(name, this::run);
         }
         notifyAll();
     }

@@ -1,5 +1,6 @@
 package io.holdfast.raft;
 
+import io.holdfast.concurrent.PlatformThreads;
 import io.holdfast.raft.storage.StorageRefusedException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -23,7 +24,7 @@ final class ShutdownDeadline {
     }
 
     void start() {
-        Thread.ofPlatform().daemon().name("shutdown-deadline").start(this::await);
+        PlatformThreads.start("shutdown-deadline", this::await);
     }
 
     void cancel() {

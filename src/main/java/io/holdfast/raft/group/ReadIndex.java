@@ -3,6 +3,7 @@ package io.holdfast.raft.group;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.TermConfirmation;
+import io.holdfast.concurrent.PlatformThreads;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
@@ -70,7 +71,7 @@ public final class ReadIndex implements AutoCloseable {
         this.peerClients = peerClients;
         this.timeoutMillis = timeoutMillis;
         this.termPoll = new TermPoll(this::askTerm, HEDGE_MILLIS, timeoutMillis);
-        this.thread = Thread.ofPlatform().daemon().name("read-barrier").start(this::run);
+        this.thread = PlatformThreads.start("read-barrier", this::run);
     }
 
     /**

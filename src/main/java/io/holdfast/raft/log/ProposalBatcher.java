@@ -6,6 +6,7 @@ import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.cluster.OverloadedException;
 import io.holdfast.cluster.ProposalGate;
+import io.holdfast.concurrent.PlatformThreads;
 import io.holdfast.concurrent.Saturation;
 import io.holdfast.core.Request;
 import io.holdfast.replica.RequestOutcome;
@@ -68,7 +69,7 @@ public final class ProposalBatcher implements LeaderTasks.Log, AutoCloseable {
         this.log = log;
         this.refusalReason = refusalReason;
         this.timeout = timeout;
-        Thread.ofPlatform().daemon().name("proposals").start(this::run);
+        PlatformThreads.start("proposals", this::run);
     }
 
     /** Queues a request. The future fails with a {@link ClusterException}, at the latest on timeout. */

@@ -1,5 +1,6 @@
 package io.holdfast.raft.transport;
 
+import io.holdfast.concurrent.PlatformThreads;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -14,7 +15,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.thirdparty.io.grpc.KnownLength;
@@ -44,8 +44,7 @@ final class MessageSocket implements DeliveryProgress {
     private static final int EMPTY = -1;
     private static final int END = -2;
     private static final Logger LOG = LoggerFactory.getLogger(MessageSocket.class);
-    private static final Executor WRITERS = Executors.newCachedThreadPool(
-            Thread.ofPlatform().daemon().name("peer-writer").factory());
+    private static final Executor WRITERS = PlatformThreads.pool("peer-writer");
 
     private final Socket socket;
     private final DataInputStream in;

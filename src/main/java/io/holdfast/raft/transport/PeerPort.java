@@ -1,5 +1,6 @@
 package io.holdfast.raft.transport;
 
+import io.holdfast.concurrent.PlatformThreads;
 import io.holdfast.tls.NodeCertificates;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -82,9 +83,11 @@ public final class PeerPort implements AutoCloseable {
     private void accept(Socket socket) {
         connections.add(socket);
         pending.add(socket, System.nanoTime());
-        var threads =
-                connections.size() <= PLATFORM_THREADS_MAX ? Thread.ofPlatform().daemon() : Thread.ofVirtual();
-        threads.name("peer-server").start(() -> serve(socket));
+        if (connections.size() <= PLATFORM_THREADS_MAX) {
+            PlatformThreads.start("peer-server", () -> serve(socket));
+        } else {
+            Thread.ofVirtual().name("peer-server").start(() -> serve(socket));
+        }
     }
 
     private void serve(Socket socket) {
