@@ -31,7 +31,7 @@ public final class LeadershipTransfer {
         TRANSFERRED,
         /** No acceptable member is eligible, or this node does not lead. */
         NO_SUCCESSOR,
-        /** No eligible member confirmed that it is ready. */
+        /** No eligible member confirmed that it is ready, or this node cannot start threads. */
         DECLINED,
         FAILED,
         /** Nothing was attempted, because another transfer was in progress. That transfer has ended. */
@@ -68,11 +68,7 @@ public final class LeadershipTransfer {
             try {
                 outcome = transfer(group, reason, isAcceptable);
             } catch (RuntimeException e) {
-                LOG.warn(
-                        "leadership group={} could not be handed over, although {}: {}",
-                        group.name(),
-                        reason.description(),
-                        e.getMessage());
+                logFailure(group, reason, e);
             } finally {
                 running.remove(group.name(), transfer);
                 transfer.complete(outcome);
@@ -81,7 +77,27 @@ public final class LeadershipTransfer {
         return transfer;
     }
 
+    /** Ratis also reports a failure if another member has won, or if this node hears of its successor too late. */
+    private static void logFailure(LocalGroup group, TransferReason reason, RuntimeException failure) {
+        if (group.leads()) {
+            LOG.warn(
+                    "leadership group={} could not be handed over, although {}: {}",
+                    group.name(),
+                    reason.description(),
+                    failure.getMessage());
+        } else {
+            LOG.info(
+                    "leadership group={} given up, as {}; the chosen successor has not confirmed it",
+                    group.name(),
+                    reason.description());
+        }
+    }
+
     private Outcome transfer(LocalGroup group, TransferReason reason, Predicate<String> isAcceptable) {
+        if (Thread.currentThread().isVirtual()) {
+            // The process has reached its limit of threads, at which Ratis cannot complete a change of role.
+            return Outcome.DECLINED;
+        }
         var eligible = successors.apply(group).stream().filter(isAcceptable).toList();
         for (var peer : eligible) {
             if (!reason.needsConsent() || consents(group, peer)) {

@@ -5,11 +5,15 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.holdfast.raft.config.ClusterProperties;
 import io.holdfast.raft.config.NodeProperties;
 import io.holdfast.raft.group.LocalGroup;
@@ -18,6 +22,7 @@ import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.plan.TransferReason;
+import io.holdfast.testing.ThreadLimit;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +30,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
 
 class LeadershipTransferTest {
 
@@ -61,6 +69,36 @@ class LeadershipTransferTest {
         assertOutcome(transfer.start(group, TransferReason.BALANCE), Outcome.TRANSFERRED);
 
         verify(group).handOver(eq("n3"), anyLong());
+    }
+
+    @Test
+    void noTransferStartsAtTheLimitOfThreads() {
+        try (var _ = new ThreadLimit()) {
+            assertOutcome(transfer.start(group, TransferReason.BLOCKED_LINK), Outcome.DECLINED);
+        }
+
+        verify(group, never()).handOver(any(), anyLong());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1", "false, 0"})
+    void timeoutIsLoggedAsAFailureOnlyIfThisNodeStillLeads(boolean leads, int warnings) {
+        when(group.name()).thenReturn("unconfirmed");
+        when(group.leads()).thenReturn(leads);
+        doThrow(new IllegalStateException("timed out")).when(group).handOver(any(), anyLong());
+        var logger = (Logger) LoggerFactory.getLogger(LeadershipTransfer.class);
+        var log = new ListAppender<ILoggingEvent>();
+        log.start();
+        logger.addAppender(log);
+        try {
+            assertOutcome(transfer.start(group, TransferReason.FAILED_SERVICE), Outcome.FAILED);
+        } finally {
+            logger.detachAppender(log);
+        }
+
+        assertThat(List.copyOf(log.list))
+                .filteredOn(event -> event.getFormattedMessage().contains("unconfirmed could not be handed over"))
+                .hasSize(warnings);
     }
 
     @Test
