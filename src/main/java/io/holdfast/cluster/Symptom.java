@@ -19,7 +19,8 @@ public record Symptom(Cause cause, String detail) {
         AUDIT,
         STALLED_DISK,
         SLOW_DISK,
-        SLOW_RESPONSES;
+        SLOW_RESPONSES,
+        THREADS;
 
         public boolean isSlowness() {
             return this == SLOW_DISK || this == SLOW_RESPONSES;

@@ -13,7 +13,7 @@ public enum PeriodicWork {
 
     /** Measures this node's disk and HTTP port, and acts on the verdict. */
     HEALTH(Lane.PEERS, 250),
-    /** Probes the HTTP ports of other nodes. */
+    /** Probes the HTTP ports of other nodes, and checks that a thread can be started. */
     PROBES(Lane.PEERS, 1_000),
     /** Greets the nodes that heartbeats do not reach. A declined heartbeat closes the connection, so this runs first. */
     GREETINGS(Lane.PEERS, 1_000),
@@ -26,8 +26,6 @@ public enum PeriodicWork {
     /** Keeps connections for elections open on long links. */
     VOTE_STREAMS(Lane.PEERS, 1_000),
 
-    /** Checks that the process can still start a thread. */
-    THREAD_LIMIT(Lane.STATE, 1_000),
     /** Checks whether the node must exit. */
     EXIT(Lane.STATE, 250),
     /** Refreshes the node registry, the feature level, the load window and the log positions of peers. */

@@ -3,7 +3,6 @@ package io.holdfast.raft;
 import io.holdfast.cluster.ShutdownPhases;
 import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.concurrent.PeriodicWork;
-import io.holdfast.concurrent.ThreadLimitCheck;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.ReplicationWatchdog;
@@ -43,7 +42,6 @@ final class NodeLifecycle implements SmartLifecycle {
     private final RaftNode raftNode;
     private final Map<String, ReplicationWatchdog> watchdogs = new HashMap<>();
     private final Map<String, SilentLeaderWatchdog> silentLeaders = new HashMap<>();
-    private final ThreadLimitCheck threadLimit = new ThreadLimitCheck();
     private final IntConsumer exit;
     private final List<PeriodicTask> tasks = new CopyOnWriteArrayList<>();
     private volatile boolean running;
@@ -64,7 +62,6 @@ final class NodeLifecycle implements SmartLifecycle {
             throw e;
         }
         running = true;
-        schedule(PeriodicWork.THREAD_LIMIT, threadLimit::tick);
         schedule(PeriodicWork.EXIT, this::checkExit);
         schedule(PeriodicWork.REGISTRY, () -> raftNode.clusterMembership().tick());
         schedule(PeriodicWork.STATE_CHANGES, () -> raftNode.stateChangeLogs().forEach(StateChangeLog::tick));
@@ -130,10 +127,9 @@ final class NodeLifecycle implements SmartLifecycle {
             exit.accept(StorageRefusedException.EXIT_CODE);
             return true;
         }
-        // Ratis needs new threads to change its role, so this node could not even hand over its leadership.
-        if (threadLimit.hasFailed()) {
+        if (raftNode.health().isExitDue()) {
             LOG.error(
-                    "this node is stopping with exit code {}: it cannot start threads; raise its limit of processes"
+                    "this node is stopping with exit code {}: it has run out of threads; raise its limit of processes"
                             + " (TasksMax, the container's pids limit or ulimit -u), and start it again",
                     EXHAUSTED);
             exit.accept(EXHAUSTED);

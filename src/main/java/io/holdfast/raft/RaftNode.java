@@ -104,7 +104,7 @@ final class RaftNode {
                 new MembershipMaintenance.Node(
                         this::identity, this::onRemoved, this::onRefused, this::declinesLeadership),
                 this::groups);
-        this.health = new NodeHealth(setup.members(), peerClients.roundTrips(), clusterMembership);
+        this.health = new NodeHealth(setup.members(), peerClients.roundTrips(), clusterMembership, this::ratisServer);
         this.figures = new LocalNodeFigures(disk, this::views);
         this.memory = new MemoryLimit(setup.members(), this::groups, disk::room, runtime.heapBytes());
         var verdicts = new PeerVerdicts();

@@ -8,6 +8,7 @@ import io.holdfast.raft.ratis.ConsensusRequestInterceptor;
 import io.holdfast.raft.ratis.DurableReplyInterceptor;
 import io.holdfast.raft.ratis.RatisServer;
 import io.holdfast.raft.ratis.RatisSettings;
+import io.holdfast.raft.ratis.RoleThreads;
 import io.holdfast.raft.ratis.SocketTransport;
 import io.holdfast.raft.storage.LogBudget;
 import io.holdfast.raft.storage.SharedStorage;
@@ -72,10 +73,11 @@ final class RatisServerStarter {
                 groups.roundTrips(),
                 setup.scheduler(),
                 service,
-                List.of(interceptor, new DurableReplyInterceptor(groups)));
+                List.of(interceptor, new DurableReplyInterceptor(groups)),
+                new RoleThreads());
         RatisServer created = null;
         try {
-            var starting = RatisServer.of(peer, groups::machine, settings, endpoint.parameters(), interceptor);
+            var starting = RatisServer.of(peer, groups::machine, settings, endpoint, interceptor);
             created = starting;
             var opening = prepared.stream()
                     .filter(Prepared::isOnDisk)

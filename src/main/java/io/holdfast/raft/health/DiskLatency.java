@@ -38,6 +38,12 @@ final class DiskLatency {
         return millis;
     }
 
+    /** Excludes the latest check and its syncs from the history, because the process was waiting for CPU time. */
+    void discardLatest(SyncTimer.Totals totals) {
+        counted = totals;
+        stalledChecks &= ~1;
+    }
+
     long recentStallMillis() {
         return Integer.bitCount(stalledChecks) * CHECK_MILLIS;
     }

@@ -46,6 +46,7 @@ record Impairment(Cause cause, String detail, boolean isUnready) {
             case STALLED_DISK -> "has a stalled disk";
             case SLOW_DISK -> "has a slow disk";
             case SLOW_RESPONSES -> "responds slowly";
+            case THREADS -> "has run out of threads";
         };
         return node + ' ' + condition + ": " + detail;
     }
@@ -71,6 +72,8 @@ record Impairment(Cause cause, String detail, boolean isUnready) {
                 "Stop other programs that use the volume of its data directory, or repair it. The node then recovers by itself. Otherwise replace the disk.";
             case SLOW_RESPONSES ->
                 "Check its network for packet loss, and its machine for CPU throttling, swapping and long garbage collections.";
+            case THREADS ->
+                "Raise its limit of processes: TasksMax, the container's pids limit or ulimit -u. Then start it if it has exited, or restart it if this finding remains.";
         };
     }
 }

@@ -8,6 +8,7 @@ import io.holdfast.raft.peer.ServiceReport.ProbeResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -36,7 +37,7 @@ final class ImpairmentRule {
     private static final int SLOW_FACTOR = 5;
 
     /** One node's probes of a target, and its successful probes of other nodes, which show that the observer works. */
-    private record Observation(ProbeResult result, List<ProbeResult> controls) {}
+    private record Observation(ServiceReport observer, ProbeResult result, List<ProbeResult> controls) {}
 
     private final SortedMap<String, ServiceReport> reports;
 
@@ -51,6 +52,7 @@ final class ImpairmentRule {
     static Map<String, Impairment> judge(Map<String, ServiceReport> reports, @Nullable String leader) {
         var rule = new ImpairmentRule(reports);
         var verdicts = new TreeMap<String, Impairment>();
+        rule.addAll(verdicts, (_, report) -> missingThreads(report));
         rule.addAll(verdicts, rule::ownFault);
         rule.addMinority(verdicts, (_, report) -> pauses(report));
         rule.addMinority(verdicts, rule::failedProbes);
@@ -62,6 +64,7 @@ final class ImpairmentRule {
                 (node, report) -> rule.slowDisk(node, report)
                         .or(() -> rule.intermittentStalls(node, report))
                         .or(() -> rule.slowResponses(node, report)));
+        verdicts.replaceAll(rule::attributeToCpu);
         if (verdicts.values().stream().filter(Impairment::isUnready).count() == reports.size()) {
             verdicts.replaceAll((_, verdict) -> new Impairment(verdict.cause(), verdict.detail(), false));
         }
@@ -89,6 +92,25 @@ final class ImpairmentRule {
         }
     }
 
+    private static Optional<Impairment> missingThreads(ServiceReport report) {
+        return switch (report.threads()) {
+            case AVAILABLE -> Optional.empty();
+            case EXHAUSTED -> impaired(Cause.THREADS, "its process has reached its limit", false);
+            case LOST -> impaired(Cause.THREADS, "Raft could not start one, and needs a restart", false);
+        };
+    }
+
+    /** Names the lack of CPU time instead of its effects. Without any effect, it is no impairment. */
+    private Impairment attributeToCpu(String node, Impairment verdict) {
+        var report = Objects.requireNonNull(reports.get(node));
+        if (!report.isStarved() || !verdict.resemblesOverload()) {
+            return verdict;
+        }
+        var detail = "its process is throttled or paused, and gets only %d %% of a CPU core"
+                .formatted(report.cpu().percent());
+        return new Impairment(Cause.SLOW_RESPONSES, detail, false);
+    }
+
     private Optional<Impairment> ownFault(String node, ServiceReport report) {
         long stall = report.stallMillis();
         if (!report.isPaused() && stallsAlone(node, report, ServiceReport::stallMillis)) {
@@ -100,7 +122,9 @@ final class ImpairmentRule {
         if (report.auditFailure() != null) {
             return impaired(Cause.AUDIT, report.auditFailure(), true);
         }
-        if (!report.isPaused() && report.portWaitMillis() >= (report.isBusy() ? BUSY_BLOCKED_MILLIS : BLOCKED_MILLIS)) {
+        if (!report.isPaused()
+                && !report.isConstrained()
+                && report.portWaitMillis() >= (report.isBusy() ? BUSY_BLOCKED_MILLIS : BLOCKED_MILLIS)) {
             return impaired(
                     Cause.HTTP_BLOCKED, "one has been waiting for " + Phrases.duration(report.portWaitMillis()), false);
         }
@@ -109,8 +133,8 @@ final class ImpairmentRule {
 
     /** Pauses also delay probes and syncs, so they take precedence as the cause. */
     private static Optional<Impairment> pauses(ServiceReport report) {
-        return report.isPaused()
-                ? impaired(Cause.SLOW_RESPONSES, "its process is repeatedly paused, or gets too little CPU time", false)
+        return report.isPaused() && !report.isConstrained()
+                ? impaired(Cause.SLOW_RESPONSES, "its process is repeatedly paused", false)
                 : Optional.empty();
     }
 
@@ -127,6 +151,7 @@ final class ImpairmentRule {
     private Optional<Impairment> failedProbes(String node, ServiceReport report) {
         var observations = observations(node);
         var failures = observations.stream()
+                .filter(seen -> !isExplainedByLoad(seen.result(), seen.observer(), report))
                 .flatMap(seen -> lastingFailure(seen.result(), FAILED_ROUNDS, report.isBusy()).stream())
                 .toList();
         if (!isMajority(failures.size(), observations)) {
@@ -154,11 +179,18 @@ final class ImpairmentRule {
         }
         boolean mayBeLate = report.isBusy() || report.isPaused() || ofLeader.isBusy();
         return resultFor(leader, report)
+                .filter(result -> !isExplainedByLoad(result, report, ofLeader))
                 .flatMap(result -> lastingFailure(result, FORWARDING_ROUNDS, mayBeLate)
                         .flatMap(failure -> impaired(
                                 Cause.FORWARDING,
                                 failure.detail(),
                                 failure.cause() != Cause.SECRET || result.failedRounds() >= SECRET_ROUNDS)));
+    }
+
+    private static boolean isExplainedByLoad(ProbeResult result, ServiceReport observer, ServiceReport target) {
+        return result.failure() != null
+                && result.failure().cause() == Cause.HTTP_TIMEOUT
+                && (observer.isConstrained() || target.isConstrained());
     }
 
     private static Optional<Symptom> lastingFailure(ProbeResult result, int rounds, boolean isBusy) {
@@ -223,7 +255,8 @@ final class ImpairmentRule {
                     .filter(result -> result.failure() == null && !result.node().equals(node))
                     .toList();
             if (!controls.isEmpty()) {
-                resultFor(node, observer).ifPresent(result -> observations.add(new Observation(result, controls)));
+                resultFor(node, observer)
+                        .ifPresent(result -> observations.add(new Observation(observer, result, controls)));
             }
         }
         return observations;

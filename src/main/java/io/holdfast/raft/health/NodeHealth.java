@@ -15,6 +15,7 @@ import io.holdfast.raft.peer.LinkReport;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.RoundTrips;
 import io.holdfast.raft.peer.ServiceReport;
+import io.holdfast.raft.peer.ServiceReport.Threads;
 import io.holdfast.raft.plan.TransferReason;
 import io.holdfast.raft.ratis.PeerContacts;
 import io.holdfast.raft.ratis.RatisServer;
@@ -23,8 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,24 +53,36 @@ public final class NodeHealth {
     private final PeerDirectory directory;
     private final RoundTrips roundTrips;
     private final ClusterMembership membership;
+    private final Supplier<@Nullable RatisServer> server;
     private final HandoverPolicy handover;
+    private final RestartPolicy restart;
     private final SessionExtension extension = new SessionExtension();
     private final SlownessMemory slowness = new SlownessMemory();
 
     /** The groups in which this node has stepped down during its impairment. If it is elected again, that did not help. */
     private final Set<String> abandonedGroups = ConcurrentHashMap.newKeySet();
 
+    /** The last verdicts of the nodes that have exited for lack of threads, which are the cause of their absence. */
+    private final Map<String, Impairment> exited = new ConcurrentHashMap<>();
+
+    private volatile boolean isExitDue;
     private volatile @Nullable ServiceMeasurement measurement;
     private volatile Map<String, Impairment> verdicts = Map.of();
     private long checkedMillis = Long.MIN_VALUE / 2;
     private @Nullable Evidence judged;
 
-    public NodeHealth(PeerDirectory directory, RoundTrips roundTrips, ClusterMembership membership) {
+    public NodeHealth(
+            PeerDirectory directory,
+            RoundTrips roundTrips,
+            ClusterMembership membership,
+            Supplier<@Nullable RatisServer> server) {
         this.self = directory.self().node();
         this.directory = directory;
         this.roundTrips = roundTrips;
         this.membership = membership;
+        this.server = server;
         this.handover = new HandoverPolicy(self);
+        this.restart = new RestartPolicy(self);
     }
 
     /** Starts to measure, and to be probed. Called once the web server is running. */
@@ -82,9 +97,10 @@ public final class NodeHealth {
     /** Evaluates the last probes, and sends the next. Called every second, by the thread that calls {@link #check}. */
     public void probe(long nowMillis) {
         var measuring = measurement;
-        if (measuring != null) {
+        var ratis = server.get();
+        if (measuring != null && ratis != null) {
             var running = membership.links().reports(nowMillis);
-            measuring.round(probeTargets(running), running.getFirst().unreached(), nowMillis);
+            measuring.round(probeTargets(running), running.getFirst().unreached(), ratis.hasLostThread(), nowMillis);
             publish(measuring.report());
         }
     }
@@ -102,11 +118,12 @@ public final class NodeHealth {
             membership.links().publish(null);
             return;
         }
-        measuring.check(groups, stepMillis);
+        var reports = membership.links().serviceReports();
+        measuring.check(groups, reports.values(), stepMillis);
         var own = measuring.report();
         publish(own);
-        var reports = membership.links().serviceReports();
         reports.put(self, own);
+        rememberExits(reports.keySet());
         var evidence = new Evidence(reports, leader == null ? null : leader.node());
         if (!verdicts.isEmpty() || !evidence.equals(judged)) {
             judged = evidence;
@@ -117,9 +134,35 @@ public final class NodeHealth {
         var led = groups.stream().filter(LocalGroup::leads).toList();
         long extensionMillis = extension.next(own.portWaitMillis(), stepMillis);
         led.forEach(group -> group.leaderTasks().extendSessions(extensionMillis));
-        if (handover.tick(verdicts, led.size(), nowMillis)) {
-            led.forEach(group -> handOver(group, measuring, own.isPaused()));
+        boolean hasThreads = own.threads() == Threads.AVAILABLE;
+        if (handover.tick(verdicts, hasThreads ? led.size() : 0, nowMillis)) {
+            led.forEach(group -> handOver(group, measuring, own.isPaused() || own.isStarved()));
         }
+        if (hasThreads) {
+            restart.reset();
+        }
+        isExitDue = !hasThreads
+                && restart.tick(members(groups), membership.links().reports(nowMillis), verdicts.keySet(), stepMillis);
+    }
+
+    private void rememberExits(Set<String> running) {
+        verdicts.forEach((node, verdict) -> {
+            if (verdict.cause() == Cause.THREADS && !running.contains(node)) {
+                exited.put(node, verdict);
+            }
+        });
+        exited.keySet().removeIf(node -> running.contains(node) || directory.node(node) == null);
+    }
+
+    private static List<List<String>> members(List<LocalGroup> groups) {
+        return groups.stream()
+                .map(LocalGroup::division)
+                .filter(Objects::nonNull)
+                .map(here -> here.getRaftConf().getCurrentPeers().stream()
+                        .map(peer -> PeerDirectory.nodeOf(peer.getId().toString()))
+                        .toList())
+                .filter(members -> !members.isEmpty())
+                .toList();
     }
 
     /** Only pairs that include a voter are probed, so that the cost is linear in the number of nodes. */
@@ -151,8 +194,8 @@ public final class NodeHealth {
         }
     }
 
-    private void handOver(LocalGroup group, ServiceMeasurement measuring, boolean isPaused) {
-        if (isPaused && mayStepDown(group) && membership.hasWillingSuccessor(group)) {
+    private void handOver(LocalGroup group, ServiceMeasurement measuring, boolean lacksCpu) {
+        if (lacksCpu && mayStepDown(group) && membership.hasWillingSuccessor(group)) {
             stepDown(group);
             return;
         }
@@ -181,16 +224,18 @@ public final class NodeHealth {
     /**
      * Lets the other members elect a leader. A transfer needs a new connection, which a node cannot open with an expired
      * certificate or without file descriptors, and which takes longer than an election
-     * if its process is repeatedly paused.
+     * if its process is throttled or repeatedly paused.
      */
     private void stepDown(LocalGroup group) {
         abandonedGroups.add(group.name());
         LOG.warn("leadership group={} is given up, because it cannot be handed over", group.name());
         PlatformThreads.start("step-down", () -> {
             try {
-                RatisServer.stepDown(Objects.requireNonNull(group.division()), STEP_DOWN_MILLIS);
+                Objects.requireNonNull(server.get()).stepDown(group.id(), STEP_DOWN_MILLIS);
             } catch (RuntimeException e) {
-                LOG.warn("leadership group={} could not be given up: {}", group.name(), e.getMessage());
+                if (group.leads()) {
+                    LOG.warn("leadership group={} could not be given up: {}", group.name(), e.getMessage());
+                }
             }
         });
     }
@@ -215,6 +260,11 @@ public final class NodeHealth {
         return handover.declinesLeadership();
     }
 
+    /** See {@link RestartPolicy}. */
+    public boolean isExitDue() {
+        return isExitDue;
+    }
+
     public boolean respondsSlowly() {
         var own = verdicts.get(self);
         return own != null && own.cause() == Cause.SLOW_RESPONSES;
@@ -228,7 +278,9 @@ public final class NodeHealth {
 
     /** Includes the other nodes, because an impaired one may be unable to report on itself. */
     public List<Finding> findings() {
-        return verdicts.entrySet().stream()
+        var all = new TreeMap<>(exited);
+        all.putAll(verdicts);
+        return all.entrySet().stream()
                 .map(verdict -> verdict.getValue().finding(verdict.getKey()))
                 .toList();
     }

@@ -1,19 +1,23 @@
 package io.holdfast.raft.health;
 
-import com.sun.management.OperatingSystemMXBean;
 import io.holdfast.cluster.ClusterNode;
+import io.holdfast.concurrent.PlatformThreads;
 import io.holdfast.concurrent.Saturation;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.peer.LinkReport;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.RoundTrips;
 import io.holdfast.raft.peer.ServiceReport;
+import io.holdfast.raft.peer.ServiceReport.Cpu;
+import io.holdfast.raft.peer.ServiceReport.Load;
 import io.holdfast.raft.peer.ServiceReport.ProbeResult;
-import java.lang.management.ManagementFactory;
+import io.holdfast.raft.peer.ServiceReport.Threads;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.ratis.server.raftlog.RaftLog;
 
@@ -22,28 +26,14 @@ final class ServiceMeasurement {
 
     private static final long WARM_UP_MILLIS = 20_000;
 
-    /** After a longer step, threads are waiting because the process was paused or throttled, not because of load. */
-    private static final long PUNCTUAL_STEP_MILLIS = 350;
-
-    /** A process is repeatedly paused if this many of the last 8 checks were late. */
-    private static final int LATE_CHECKS = 6;
-
-    /** A node is busy if it was saturated in this many of the last 32 checks. */
-    private static final int SATURATED_CHECKS = 8;
-
-    /** A saturated node that gets less than this share of one processor is starved rather than busy. */
-    private static final double BUSY_CPU_SHARE = 0.15;
-
-    private static final OperatingSystemMXBean SYSTEM =
-            ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-
     /** A node whose report is older has missed a round of greetings, and may be paused. */
-    private static final long FRESH_MILLIS = 1_500;
+    static final long FRESH_MILLIS = 1_500;
 
     private final NodeHealth.Sensors sensors;
     private final PeerDirectory directory;
     private final RoundTrips roundTrips;
     private final DiskLatency disk = new DiskLatency();
+    private final CpuSupply supply = new CpuSupply(new CpuBenchmark()::percent);
     private final Map<ClusterNode, ProbeSeries> series = new HashMap<>();
     private final Map<String, Long> exceededIndexes = new HashMap<>();
     private List<ProbeResult> results = List.of();
@@ -51,11 +41,10 @@ final class ServiceMeasurement {
     private long uptimeMillis;
     private long portWaitMillis;
     private long stallMillis;
-    private int saturatedChecks;
-    private int lateChecks;
-    private long cpuNanos = SYSTEM.getProcessCpuTime();
-    private long roundNanos = System.nanoTime();
-    private double cpuShare;
+    private long cpuNanos = CpuBenchmark.processCpuNanos();
+    private long sampledNanos = System.nanoTime();
+    private Cpu cpu = Cpu.UNKNOWN;
+    private Threads threads = Threads.AVAILABLE;
 
     ServiceMeasurement(NodeHealth.Sensors sensors, PeerDirectory directory, RoundTrips roundTrips) {
         this.sensors = sensors;
@@ -63,21 +52,25 @@ final class ServiceMeasurement {
         this.roundTrips = roundTrips;
     }
 
-    void check(List<LocalGroup> groups, long stepMillis) {
+    /** @param others the reports of the other running nodes */
+    void check(List<LocalGroup> groups, Collection<ServiceReport> others, long stepMillis) {
         uptimeMillis += stepMillis;
-        boolean isLate = stepMillis >= PUNCTUAL_STEP_MILLIS;
-        lateChecks = ((lateChecks << 1) | (isLate ? 1 : 0)) & 0xFF;
-        saturatedChecks = (saturatedChecks << 1) | (!isLate && Saturation.isSaturated() ? 1 : 0);
+        sampleCpu(others);
         portWaitMillis = sensors.isPortWaiting().getAsBoolean() ? portWaitMillis + stepMillis : 0;
         var waiting = groups.stream().flatMap(this::waitingPosition).toList();
         long waitedMillis = disk.stallMillis(waiting, stepMillis);
         stallMillis = groups.stream().anyMatch(group -> group.division() != null) ? waitedMillis : -1;
+        if (cpu.load() == Load.CONSTRAINED || cpu.load() == Load.STARVED) {
+            disk.discardLatest(sensors.syncs().totals());
+        }
     }
 
     ServiceReport report() {
         return new ServiceReport(
-                isBusy(),
-                uptimeMillis >= WARM_UP_MILLIS && Integer.bitCount(lateChecks) >= LATE_CHECKS,
+                isCold(),
+                !isCold() && supply.isPaused(),
+                cpu,
+                threads,
                 sensors.probe().forwardsRequests(),
                 portWaitMillis,
                 stallMillis,
@@ -125,8 +118,13 @@ final class ServiceMeasurement {
      *
      * @param unreached the nodes that answer no pings, which the rule for blocked links handles
      */
-    void round(List<LinkReport> targets, List<String> unreached, long nowMillis) {
-        sampleCpu();
+    void round(List<LinkReport> targets, List<String> unreached, boolean hasLostThread, long nowMillis) {
+        if (PlatformThreads.areExhausted()) {
+            threads = Threads.EXHAUSTED;
+        } else {
+            threads = hasLostThread ? Threads.LOST : Threads.AVAILABLE;
+        }
+        var own = report();
         syncMillis = disk.syncMillis(sensors.syncs().totals(), nowMillis);
         // A series outlasts missing reports, which are frequent while packets are lost.
         series.keySet().retainAll(directory.others());
@@ -145,7 +143,7 @@ final class ServiceMeasurement {
             if (known == null) {
                 series.put(node, new ProbeSeries(sensors.probe(), node));
             } else {
-                long expectedMillis = isBusy() || report.service().isBusy()
+                long expectedMillis = own.isBusy() || report.service().isBusy()
                         ? Long.MAX_VALUE
                         : 2 * roundTrips.to(node.address()).toMillis();
                 nextResults.add(known.round(
@@ -156,17 +154,19 @@ final class ServiceMeasurement {
         results = nextResults;
     }
 
-    /** Updates a moving average over about four rounds. */
-    private void sampleCpu() {
-        long cpu = SYSTEM.getProcessCpuTime();
+    private void sampleCpu(Collection<ServiceReport> others) {
+        long used = CpuBenchmark.processCpuNanos();
         long now = System.nanoTime();
-        cpuShare += ((double) (cpu - cpuNanos) / Math.max(1, now - roundNanos) - cpuShare) / 4;
-        cpuNanos = cpu;
-        roundNanos = now;
+        supply.record(new CpuSupply.Step(
+                TimeUnit.NANOSECONDS.toMillis(now - sampledNanos),
+                TimeUnit.NANOSECONDS.toMillis(used - cpuNanos),
+                Saturation.isSaturated()));
+        cpuNanos = used;
+        sampledNanos = now;
+        cpu = supply.compare(others.stream().map(ServiceReport::cpu).toList());
     }
 
-    private boolean isBusy() {
-        return uptimeMillis < WARM_UP_MILLIS
-                || (Integer.bitCount(saturatedChecks) >= SATURATED_CHECKS && cpuShare >= BUSY_CPU_SHARE);
+    private boolean isCold() {
+        return uptimeMillis < WARM_UP_MILLIS;
     }
 }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a node has measured of itself and of other nodes. See docs/internals/reachability.md.
  *
- * @param isBusy whether it has just started or has more work than processors, which explains slow responses
+ * @param isCold whether it has just started
  * @param isPaused whether most of its recent checks were late, because its process was not running
  * @param portWaitMillis for how long its connection to its own HTTP port has been waiting
  * @param stallMillis for how long one of its groups has been waiting for the disk; -1 if it has no replica
@@ -16,8 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param auditFailure why it cannot write its audit trail; null if it can
  */
 public record ServiceReport(
-        boolean isBusy,
+        boolean isCold,
         boolean isPaused,
+        Cpu cpu,
+        Threads threads,
         boolean forwardsRequests,
         long portWaitMillis,
         long stallMillis,
@@ -25,6 +27,46 @@ public record ServiceReport(
         long syncMillis,
         @Nullable String auditFailure,
         List<ProbeResult> probes) {
+
+    /** Whether its start or its load explains slow responses. */
+    public boolean isBusy() {
+        return isCold || cpu.load() == Load.SATURATED || isConstrained();
+    }
+
+    /** Whether its load also explains pauses and timeouts. */
+    public boolean isConstrained() {
+        return cpu.load() == Load.CONSTRAINED;
+    }
+
+    public boolean isStarved() {
+        return cpu.load() == Load.STARVED;
+    }
+
+    /** @param percent the share of one processor that the process gets when it has work; -1 if it is unknown */
+    public record Cpu(Load load, int percent) {
+
+        public static final Cpu UNKNOWN = new Cpu(Load.NORMAL, -1);
+    }
+
+    /** How the work of a node compares with its CPU time. */
+    public enum Load {
+        NORMAL,
+        /** It has more work than processors. */
+        SATURATED,
+        /** It is saturated on a fraction of a processor, and the other nodes are not known to get much more. */
+        CONSTRAINED,
+        /** It is saturated on a fraction of a processor, and most other nodes get much more. */
+        STARVED
+    }
+
+    /** Whether a node has the threads that it needs. */
+    public enum Threads {
+        AVAILABLE,
+        /** It cannot start a thread. */
+        EXHAUSTED,
+        /** It can start threads again, but Raft lacks one until the node restarts. */
+        LOST
+    }
 
     /**
      * The outcome of the recent probes of one node.

@@ -33,11 +33,13 @@ final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
 
     private final RaftServer server;
     private final CandidateTieBreak tieBreak;
+    private final RoleThreads threads;
     private final SnapshotChunks chunks = new SnapshotChunks();
 
-    ConsensusMethods(RaftServer server, CandidateTieBreak tieBreak) {
+    ConsensusMethods(RaftServer server, CandidateTieBreak tieBreak, RoleThreads threads) {
         this.tieBreak = tieBreak;
         this.server = server;
+        this.threads = threads;
     }
 
     @Override
@@ -116,20 +118,18 @@ final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
         }
     }
 
-    private static <Q, A> void answerOnce(
-            CheckedFunction<Q, A, IOException> method, Q request, StreamObserver<A> replies) {
+    private <Q, A> void answerOnce(CheckedFunction<Q, A, IOException> method, Q request, StreamObserver<A> replies) {
         var call = blocking(method, replies);
         call.onNext(request);
         call.onCompleted();
     }
 
-    private static <Q, A> StreamObserver<Q> blocking(
-            CheckedFunction<Q, A, IOException> method, StreamObserver<A> replies) {
+    private <Q, A> StreamObserver<Q> blocking(CheckedFunction<Q, A, IOException> method, StreamObserver<A> replies) {
         return new Requests<Q, A>(request -> CompletableFuture.completedFuture(method.apply(request)), replies);
     }
 
     /** The requests of one call. Each is answered when it is done, in any order; the first failure ends the call. */
-    private static final class Requests<Q, A> implements StreamObserver<Q> {
+    private final class Requests<Q, A> implements StreamObserver<Q> {
 
         private final CheckedFunction<Q, CompletableFuture<A>, IOException> method;
         private final StreamObserver<A> replies;
@@ -147,7 +147,7 @@ final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
             }
             try {
                 var unused = method.apply(request).whenComplete(this::reply);
-            } catch (IOException | RuntimeException e) {
+            } catch (IOException | RuntimeException | OutOfMemoryError e) {
                 fail(e);
             }
         }
@@ -165,6 +165,7 @@ final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
         }
 
         private synchronized void fail(Throwable failure) {
+            threads.inspect(failure);
             if (!ended) {
                 ended = true;
                 LOG.debug("a Raft request failed", failure);

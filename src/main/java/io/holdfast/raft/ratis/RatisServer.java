@@ -1,5 +1,6 @@
 package io.holdfast.raft.ratis;
 
+import io.holdfast.concurrent.PlatformThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -7,7 +8,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -39,34 +39,41 @@ public final class RatisServer implements AutoCloseable {
 
     private final RaftServer server;
     private final ConsensusRequestInterceptor interceptor;
+    private final RoleThreads threads;
     private final ClientId self = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
 
-    private RatisServer(RaftServer server, ConsensusRequestInterceptor interceptor) {
+    private RatisServer(RaftServer server, ConsensusRequestInterceptor interceptor, RoleThreads threads) {
         this.server = server;
         this.interceptor = interceptor;
+        this.threads = threads;
     }
 
     /**
      * Creates a server that has not started yet, with the groups whose logs are on its disk.
      *
      * @param machines a group's state machine by the id of the group
-     * @param interceptor the same interceptor as in the parameters
+     * @param interceptor the same interceptor as in the endpoint
      */
     public static RatisServer of(
             String peer,
             StateMachine.Registry machines,
             RaftProperties settings,
-            Parameters parameters,
+            SocketTransport.Endpoint endpoint,
             ConsensusRequestInterceptor interceptor) {
-        var server = call(() -> RaftServer.newBuilder()
-                .setServerId(RaftPeerId.valueOf(peer))
-                .setStateMachineRegistry(machines)
-                .setProperties(settings)
-                .setParameters(parameters)
-                .setOption(RaftStorage.StartupOption.RECOVER)
-                .build());
-        return new RatisServer(server, interceptor);
+        try {
+            var server = RaftServer.newBuilder()
+                    .setServerId(RaftPeerId.valueOf(peer))
+                    .setStateMachineRegistry(machines)
+                    .setProperties(settings)
+                    .setParameters(endpoint.parameters())
+                    .setThreadGroup(endpoint.threads())
+                    .setOption(RaftStorage.StartupOption.RECOVER)
+                    .build();
+            return new RatisServer(server, interceptor, endpoint.threads());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns once all groups are open; this server may lead some of them long before. */
@@ -86,6 +93,11 @@ public final class RatisServer implements AutoCloseable {
         } catch (IOException e) {
             return null;
         }
+    }
+
+    /** See {@link RoleThreads}. */
+    public boolean hasLostThread() {
+        return threads.hasFailed();
     }
 
     public boolean isAlive() {
@@ -150,10 +162,9 @@ public final class RatisServer implements AutoCloseable {
     }
 
     /** Gives up the leadership without a successor, so that the other members elect one after their timeout. */
-    public static void stepDown(RaftServer.Division leader, long timeoutMillis) {
-        require(call(() -> leader.getRaftServer()
-                .transferLeadership(new TransferLeadershipRequest(
-                        ClientId.randomId(), leader.getId(), leader.getGroup().getGroupId(), 0, null, timeoutMillis))));
+    public void stepDown(RaftGroupId group, long timeoutMillis) {
+        require(call(() -> server.transferLeadership(new TransferLeadershipRequest(
+                self, server.getId(), group, calls.incrementAndGet(), null, timeoutMillis))));
     }
 
     /**
@@ -187,11 +198,15 @@ public final class RatisServer implements AutoCloseable {
         T run() throws IOException;
     }
 
-    private static <T> T call(Call<T> call) {
+    private <T> T call(Call<T> call) {
         try {
             return call.run();
         } catch (IOException e) {
+            threads.inspect(e);
             throw new UncheckedIOException(e);
+        } catch (RuntimeException | OutOfMemoryError e) {
+            threads.inspect(e);
+            throw e;
         }
     }
 
@@ -207,7 +222,7 @@ public final class RatisServer implements AutoCloseable {
      * store, and the process must exit anyway.
      */
     public void close(Duration timeout) {
-        var closing = Thread.ofPlatform().daemon().name("engine-close").start(this::close);
+        var closing = PlatformThreads.start("engine-close", this::close);
         try {
             if (!closing.join(timeout)) {
                 LOG.warn("the Raft server did not close within {}; continuing the shutdown", timeout);

@@ -55,7 +55,7 @@ final class SocketServerRpc implements RaftServerRpc {
 
     @Override
     public void start() {
-        var methods = new ConsensusMethods(server, tieBreak);
+        var methods = new ConsensusMethods(server, tieBreak, endpoint.threads());
         var consensus = ServerInterceptors.intercept(methods, endpoint.interceptors());
         var votes = ServerInterceptors.intercept(VoteStream.service(methods::requestVotes), endpoint.interceptors());
         try {

@@ -37,7 +37,8 @@ public final class SocketTransport implements RpcType {
             RoundTrips roundTrips,
             PeriodicScheduler scheduler,
             PeerService service,
-            List<ServerInterceptor> interceptors) {
+            List<ServerInterceptor> interceptors,
+            RoleThreads threads) {
 
         /** The parameters for Ratis' server. */
         public Parameters parameters() {

@@ -31,6 +31,19 @@ class DiskLatencyTest {
         assertThat(disk.syncMillis(syncs.totals(), nowMillis + 61_000)).isEqualTo(-1);
     }
 
+    @Test
+    void discardedChecksLeaveNoHistoryButStillMeasureAStall() {
+        sync(9, 2);
+        for (int check = 0; check < 9; check++) {
+            assertThat(waitAt(5)).isEqualTo(250L * check);
+            syncs.record(TimeUnit.MILLISECONDS.toNanos(500));
+            disk.discardLatest(syncs.totals());
+
+            assertThat(disk.syncMillis(syncs.totals(), nowMillis)).isEqualTo(2);
+            assertThat(disk.recentStallMillis()).isZero();
+        }
+    }
+
     private long waitAt(long index) {
         return disk.stallMillis(List.of(new DiskLatency.Position("data-0", index)), 250);
     }

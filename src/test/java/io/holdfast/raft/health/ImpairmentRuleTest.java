@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cluster.Symptom;
 import io.holdfast.cluster.Symptom.Cause;
 import io.holdfast.raft.peer.ServiceReport;
+import io.holdfast.raft.peer.ServiceReport.Cpu;
+import io.holdfast.raft.peer.ServiceReport.Load;
 import io.holdfast.raft.peer.ServiceReport.ProbeResult;
+import io.holdfast.raft.peer.ServiceReport.Threads;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.Seeds;
 import java.util.List;
@@ -30,7 +33,9 @@ class ImpairmentRuleTest {
     /** The measurements of one node, which are healthy at first. */
     private static final class Member {
         final Map<String, ProbeResult> probes = new TreeMap<>();
-        boolean isBusy;
+        boolean isCold;
+        Load load = Load.NORMAL;
+        Threads threads = Threads.AVAILABLE;
         boolean isPaused;
         boolean forwards = true;
         long portWaitMillis;
@@ -41,8 +46,10 @@ class ImpairmentRuleTest {
 
         ServiceReport report() {
             return new ServiceReport(
-                    isBusy,
+                    isCold,
                     isPaused,
+                    new Cpu(load, 10),
+                    threads,
                     forwards,
                     portWaitMillis,
                     stallMillis,
@@ -116,7 +123,8 @@ class ImpairmentRuleTest {
         SEEDS.forEach(seed -> {
             var random = create(seed);
             var leader = nodes.get("n1");
-            leader.isBusy = true;
+            leader.isCold = random.nextBoolean();
+            leader.load = leader.isCold ? Load.NORMAL : Load.SATURATED;
             leader.portWaitMillis = random.nextLong(15_000);
             forOthers(
                     "n1", other -> probe(other, "n1", random.nextLong(5_000), random.nextInt(15), Cause.HTTP_TIMEOUT));
@@ -125,6 +133,46 @@ class ImpairmentRuleTest {
             leader.portWaitMillis = 15_000;
             assertThat(judge("n1")).containsOnlyKeys("n1");
         });
+    }
+
+    @Test
+    void delaysAmongNodesThatAreEquallyShortOfCpuTimeImpairNone() {
+        SEEDS.forEach(seed -> {
+            var random = create(seed);
+            nodes.forEach((node, member) -> {
+                if (random.nextBoolean()) {
+                    member.load = Load.CONSTRAINED;
+                    member.isPaused = random.nextBoolean();
+                    member.portWaitMillis = random.nextLong(60_000);
+                    forOthers(node, other -> {
+                        probe(other, node, 0, random.nextInt(60), random.nextBoolean() ? Cause.HTTP_TIMEOUT : null);
+                        probe(node, other, 0, random.nextInt(60), random.nextBoolean() ? Cause.HTTP_TIMEOUT : null);
+                    });
+                }
+            });
+
+            assertThat(judge("n1")).isEmpty();
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"HTTP_ERROR", "CERTIFICATE", "CLOCK", "SECRET", "AUDIT", "STALLED_DISK", "THREADS"})
+    void shortageOfCpuTimeHidesNoFailure(Cause cause) {
+        plant("n1", cause, create(1));
+        nodes.values().forEach(node -> node.load = Load.CONSTRAINED);
+
+        assertThat(judge("n1").get("n1").cause()).isEqualTo(cause);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SLOW_RESPONSES", "HTTP_BLOCKED", "HTTP_TIMEOUT"})
+    void starvationIsNamedOnceItHasAnEffect(Cause effect) {
+        var random = create(1);
+        nodes.get("n1").load = Load.STARVED;
+        assertThat(judge("n1")).isEmpty();
+
+        plant("n1", effect, random);
+        assertThat(judge("n1").get("n1").detail()).contains("10 % of a CPU core");
     }
 
     @Test
@@ -270,6 +318,7 @@ class ImpairmentRuleTest {
         var member = nodes.get(node);
         switch (cause) {
             case HTTP_BLOCKED -> member.portWaitMillis = 5_000;
+            case THREADS -> member.threads = random.nextBoolean() ? Threads.EXHAUSTED : Threads.LOST;
             case AUDIT -> member.auditFailure = "no space";
             case STALLED_DISK -> member.stallMillis = random.nextLong(5_000, 7_000);
             case SLOW_DISK -> member.syncMillis = random.nextLong(100, 400);

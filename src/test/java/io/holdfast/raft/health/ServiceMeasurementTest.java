@@ -53,7 +53,7 @@ class ServiceMeasurementTest {
 
     private long stallAfterNineChecks(List<LocalGroup> groups) {
         for (int check = 0; check < 9; check++) {
-            measurement.check(groups, 250);
+            measurement.check(groups, List.of(), 250);
         }
         return measurement.report().stallMillis();
     }

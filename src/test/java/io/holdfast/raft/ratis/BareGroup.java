@@ -144,7 +144,8 @@ final class BareGroup implements AutoCloseable {
                         new RoundTrips(),
                         new PeriodicScheduler(),
                         service,
-                        List.of())
+                        List.of(),
+                        new RoleThreads())
                 .parameters();
 
         var server = RaftServer.newBuilder()

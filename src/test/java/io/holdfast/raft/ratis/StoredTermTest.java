@@ -47,7 +47,7 @@ class StoredTermTest {
         int port = Ports.free();
         var server = group.start(BareGroup.peer("n2", port), port, List.of());
         follower = server.getDivision(group.id());
-        methods = new ConsensusMethods(server, new CandidateTieBreak());
+        methods = new ConsensusMethods(server, new CandidateTieBreak(), new RoleThreads());
         header = RaftRpcRequestProto.newBuilder()
                 .setRequestorId(ByteString.copyFromUtf8("n1"))
                 .setReplyId(ByteString.copyFromUtf8("n2"))
