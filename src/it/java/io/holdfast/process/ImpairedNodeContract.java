@@ -100,7 +100,7 @@ abstract class ImpairedNodeContract {
                 "n1",
                 report -> report.findings(NODE_IMPAIRED).isEmpty()
                         && report.findings(HTTP_BLOCKED).isEmpty());
-        leader = Eventually.until(TIMEOUT, "leaders", () -> leaders("n1"), cluster.names()::containsAll)
+        leader = Eventually.until(TIMEOUT, "leaders", () -> probe.leaders("n1"), cluster.names()::containsAll)
                 .getFirst();
         follower = cluster.namesWithout(leader).getFirst();
     }
@@ -201,7 +201,7 @@ abstract class ImpairedNodeContract {
                 report -> report.find(code, "node " + node)
                         .filter(finding -> finding.summary().contains(cause))
                         .isPresent());
-        Eventually.until(TIMEOUT, "other leaders", () -> leaders(healthy.getFirst()), healthy::containsAll);
+        Eventually.until(TIMEOUT, "other leaders", () -> probe.leaders(healthy.getFirst()), healthy::containsAll);
         awaitService(healthy);
         new SpeedBound("reaction to " + cause, Duration.ofSeconds(cause.contains("slow") ? 30 : 15))
                 .check(Duration.ofNanos(System.nanoTime() - start));
@@ -222,15 +222,5 @@ abstract class ImpairedNodeContract {
                 node + " to be " + (isReady ? "ready" : "unready"),
                 () -> probe.isReady(node),
                 ready -> ready == isReady);
-    }
-
-    private List<String> leaders(String node) {
-        return http.get(node, "/api/v1/cluster") instanceof Reply.Answered status && status.status() == 200
-                ? status.body()
-                        .path("groups")
-                        .valueStream()
-                        .map(group -> group.path("leader").asString(""))
-                        .toList()
-                : List.of("");
     }
 }

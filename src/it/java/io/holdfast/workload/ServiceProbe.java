@@ -50,6 +50,17 @@ public final class ServiceProbe implements AutoCloseable {
         return isSuccess(http.get(node, "/readyz"));
     }
 
+    /** The leader of each group, beginning with the coordination group. An unknown leader is an empty string. */
+    public List<String> leaders(String node) {
+        return http.get(node, API + "/cluster") instanceof Answered status && status.status() == 200
+                ? status.body()
+                        .path("groups")
+                        .valueStream()
+                        .map(group -> group.path("leader").asString(""))
+                        .toList()
+                : List.of("");
+    }
+
     /** Describes the requests that the node does not serve. */
     public List<String> unserved(String node) {
         return exceptions(node, ServiceProbe::isSuccess);
