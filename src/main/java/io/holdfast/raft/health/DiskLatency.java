@@ -42,6 +42,8 @@ final class DiskLatency {
     void discardLatest(SyncTimer.Totals totals) {
         counted = totals;
         stalledChecks &= ~1;
+        // The shortage began some checks before it was detected.
+        samples.removeIf(sample -> sample.syncMillis() >= ImpairmentRule.SLOW_MILLIS);
     }
 
     long recentStallMillis() {

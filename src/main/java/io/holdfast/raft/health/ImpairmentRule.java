@@ -33,11 +33,17 @@ final class ImpairmentRule {
     private static final long BUSY_BLOCKED_MILLIS = 15_000;
     private static final long STALL_MILLIS = 2_000;
     private static final long UNREADY_STALL_MILLIS = 5_000;
-    private static final long SLOW_MILLIS = 100;
+    static final long SLOW_MILLIS = 100;
     private static final int SLOW_FACTOR = 5;
 
     /** One node's probes of a target, and its successful probes of other nodes, which show that the observer works. */
-    private record Observation(ServiceReport observer, ProbeResult result, List<ProbeResult> controls) {}
+    private record Observation(ServiceReport observer, ProbeResult result, List<ProbeResult> controls) {
+
+        /** Whether the observer's own load may cause its timeouts. */
+        boolean isUnreliable() {
+            return observer.isConstrained() && controls.stream().noneMatch(ProbeResult::isSteady);
+        }
+    }
 
     private final SortedMap<String, ServiceReport> reports;
 
@@ -113,7 +119,8 @@ final class ImpairmentRule {
 
     private Optional<Impairment> ownFault(String node, ServiceReport report) {
         long stall = report.stallMillis();
-        if (!report.isPaused() && stallsAlone(node, report, ServiceReport::stallMillis)) {
+        boolean mayAwaitCpu = report.isPaused() || (report.cpu().isShort() && stall < UNREADY_STALL_MILLIS);
+        if (!mayAwaitCpu && stallsAlone(node, report, ServiceReport::stallMillis)) {
             return impaired(
                     Cause.STALLED_DISK,
                     "a write has been waiting for " + Phrases.duration(stall),
@@ -151,7 +158,7 @@ final class ImpairmentRule {
     private Optional<Impairment> failedProbes(String node, ServiceReport report) {
         var observations = observations(node);
         var failures = observations.stream()
-                .filter(seen -> !isExplainedByLoad(seen.result(), seen.observer(), report))
+                .filter(seen -> !isTimeout(seen.result()) || !(seen.isUnreliable() || report.isConstrained()))
                 .flatMap(seen -> lastingFailure(seen.result(), FAILED_ROUNDS, report.isBusy()).stream())
                 .toList();
         if (!isMajority(failures.size(), observations)) {
@@ -179,7 +186,7 @@ final class ImpairmentRule {
         }
         boolean mayBeLate = report.isBusy() || report.isPaused() || ofLeader.isBusy();
         return resultFor(leader, report)
-                .filter(result -> !isExplainedByLoad(result, report, ofLeader))
+                .filter(result -> !isTimeout(result) || !(report.isConstrained() || ofLeader.isConstrained()))
                 .flatMap(result -> lastingFailure(result, FORWARDING_ROUNDS, mayBeLate)
                         .flatMap(failure -> impaired(
                                 Cause.FORWARDING,
@@ -187,10 +194,8 @@ final class ImpairmentRule {
                                 failure.cause() != Cause.SECRET || result.failedRounds() >= SECRET_ROUNDS)));
     }
 
-    private static boolean isExplainedByLoad(ProbeResult result, ServiceReport observer, ServiceReport target) {
-        return result.failure() != null
-                && result.failure().cause() == Cause.HTTP_TIMEOUT
-                && (observer.isConstrained() || target.isConstrained());
+    private static boolean isTimeout(ProbeResult result) {
+        return result.failure() != null && result.failure().cause() == Cause.HTTP_TIMEOUT;
     }
 
     private static Optional<Symptom> lastingFailure(ProbeResult result, int rounds, boolean isBusy) {
@@ -234,7 +239,7 @@ final class ImpairmentRule {
         return !report.isBusy() && isMajority(slow.getCount(), observations)
                 ? impaired(
                         Cause.SLOW_RESPONSES,
-                        "a quarter of its responses are at least %d ms late".formatted(slow.getMin()),
+                        "a quarter of its responses fail or are at least %d ms late".formatted(slow.getMin()),
                         false)
                 : Optional.empty();
     }

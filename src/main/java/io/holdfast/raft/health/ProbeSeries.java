@@ -25,6 +25,9 @@ final class ProbeSeries {
     /** Less than a quarter of the samples, so that a node is not slow after a single outage. */
     private static final int SAMPLES_PER_OUTAGE = 2;
 
+    /** The delay that a failed probe stands for: its retry follows in the next round. */
+    private static final long RETRY_MILLIS = 1_000;
+
     private record Outcome(@Nullable Symptom failure, long millis) {}
 
     private final NodeProbe probe;
@@ -52,14 +55,17 @@ final class ProbeSeries {
     ProbeResult round(boolean isRunning, long expectedMillis) {
         Symptom failure = new Symptom(Cause.HTTP_TIMEOUT, target.forward() + " does not respond");
         boolean includesHandshake = sent % PROBES_PER_CONNECTION == 1;
+        boolean samplesFailure = isRunning && failedRounds < SAMPLES_PER_OUTAGE;
         if (pending.isDone()) {
             var outcome = pending.join();
             failure = outcome.failure();
             if (failure == null && !includesHandshake) {
                 addSample(outcome.millis() - expectedMillis);
+            } else if (failure != null && samplesFailure) {
+                addSample(RETRY_MILLIS - expectedMillis);
             }
             pending = send();
-        } else if (isRunning && failedRounds < SAMPLES_PER_OUTAGE) {
+        } else if (samplesFailure) {
             // Otherwise the slowest responses would leave the fewest samples. A handshake doubles the round trips.
             long waitedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sentNanos);
             addSample(waitedMillis / (includesHandshake ? 2 : 1) - expectedMillis);

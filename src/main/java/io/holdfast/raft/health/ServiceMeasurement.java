@@ -9,7 +9,6 @@ import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.RoundTrips;
 import io.holdfast.raft.peer.ServiceReport;
 import io.holdfast.raft.peer.ServiceReport.Cpu;
-import io.holdfast.raft.peer.ServiceReport.Load;
 import io.holdfast.raft.peer.ServiceReport.ProbeResult;
 import io.holdfast.raft.peer.ServiceReport.Threads;
 import java.util.ArrayList;
@@ -60,7 +59,7 @@ final class ServiceMeasurement {
         var waiting = groups.stream().flatMap(this::waitingPosition).toList();
         long waitedMillis = disk.stallMillis(waiting, stepMillis);
         stallMillis = groups.stream().anyMatch(group -> group.division() != null) ? waitedMillis : -1;
-        if (cpu.load() == Load.CONSTRAINED || cpu.load() == Load.STARVED) {
+        if (cpu.isShort()) {
             disk.discardLatest(sensors.syncs().totals());
         }
     }
@@ -163,7 +162,11 @@ final class ServiceMeasurement {
                 Saturation.isSaturated()));
         cpuNanos = used;
         sampledNanos = now;
-        cpu = supply.compare(others.stream().map(ServiceReport::cpu).toList());
+        // A node without replicas cannot lead, however much CPU time it has.
+        cpu = supply.compare(others.stream()
+                .filter(other -> other.stallMillis() >= 0)
+                .map(ServiceReport::cpu)
+                .toList());
     }
 
     private boolean isCold() {

@@ -46,6 +46,10 @@ public record ServiceReport(
     public record Cpu(Load load, int percent) {
 
         public static final Cpu UNKNOWN = new Cpu(Load.NORMAL, -1);
+
+        public boolean isShort() {
+            return load == Load.CONSTRAINED || load == Load.STARVED;
+        }
     }
 
     /** How the work of a node compares with its CPU time. */

@@ -44,6 +44,15 @@ class DiskLatencyTest {
         }
     }
 
+    @Test
+    void syncsAtTheOnsetOfACpuShortageDoNotOutlastIt() {
+        sync(6, 2);
+        sync(3, 500);
+        disk.discardLatest(syncs.totals());
+
+        assertThat(disk.syncMillis(syncs.totals(), 64_500)).isEqualTo(-1);
+    }
+
     private long waitAt(long index) {
         return disk.stallMillis(List.of(new DiskLatency.Position("data-0", index)), 250);
     }

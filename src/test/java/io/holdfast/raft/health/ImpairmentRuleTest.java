@@ -143,6 +143,7 @@ class ImpairmentRuleTest {
                 if (random.nextBoolean()) {
                     member.load = Load.CONSTRAINED;
                     member.isPaused = random.nextBoolean();
+                    member.stallMillis = random.nextLong(5_000);
                     member.portWaitMillis = random.nextLong(60_000);
                     forOthers(node, other -> {
                         probe(other, node, 0, random.nextInt(60), random.nextBoolean() ? Cause.HTTP_TIMEOUT : null);
@@ -150,6 +151,11 @@ class ImpairmentRuleTest {
                     });
                 }
             });
+            // An observer that causes timeouts by itself has them with all of its targets.
+            nodes.values().stream()
+                    .filter(member -> member.load == Load.CONSTRAINED)
+                    .forEach(member -> member.probes.replaceAll(
+                            (target, seen) -> new ProbeResult(target, 0, seen.failedRounds(), false, seen.failure())));
 
             assertThat(judge("n1")).isEmpty();
         });
@@ -173,6 +179,14 @@ class ImpairmentRuleTest {
 
         plant("n1", effect, random);
         assertThat(judge("n1").get("n1").detail()).contains("10 % of a CPU core");
+    }
+
+    @Test
+    void observerThatIsShortOfCpuTimeCountsIfItsOtherProbesAreSteady() {
+        plant("n1", Cause.HTTP_TIMEOUT, create(1));
+        forOthers("n1", other -> nodes.get(other).load = Load.CONSTRAINED);
+
+        assertThat(judge("n1")).containsOnlyKeys("n1");
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.holdfast.testing.Eventually;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.mockito.stubbing.Answer;
@@ -52,6 +53,15 @@ class ProbeSeriesTest {
         var series = answeredAfter(20);
 
         Eventually.until(TIMEOUT, "a delay", () -> series.round(true, 0).delayMillis(), millis -> millis >= 20);
+    }
+
+    @Test
+    void intermittentFailuresAreSlowness() {
+        var calls = new AtomicInteger();
+        var series =
+                seriesOf(_ -> calls.incrementAndGet() % 3 == 0 ? new Symptom(Symptom.Cause.HTTP_ERROR, "reset") : null);
+
+        Eventually.until(TIMEOUT, "a delay", () -> series.round(true, 0).delayMillis(), millis -> millis >= 1_000);
     }
 
     @Test

@@ -9,9 +9,17 @@ import org.junit.jupiter.api.Test;
 class SlownessMemoryTest {
 
     private static final Impairment SLOW = new Impairment(Cause.SLOW_DISK, "slow", false);
-    private static final Impairment UNREACHABLE = new Impairment(Cause.HTTP_TIMEOUT, "unreachable", false);
+    private static final Impairment UNREACHABLE = new Impairment(Cause.HTTP_ERROR, "unreachable", false);
 
     private final SlownessMemory memory = new SlownessMemory();
+
+    @Test
+    void timeoutsOutlastThePauseOfAnObserver() {
+        var found = Map.of("n1", new Impairment(Cause.HTTP_TIMEOUT, "", false));
+        memory.extend(found, 3, 0);
+
+        assertThat(memory.extend(Map.of(), 3, 9_000)).isEqualTo(found);
+    }
 
     @Test
     void slownessLastsTenSecondsBesideAnotherVerdict() {
