@@ -30,6 +30,7 @@ final class ImpairmentRule {
 
     private static final int BUSY_ROUNDS = 15;
     private static final long BLOCKED_MILLIS = 5_000;
+    private static final long STARVED_BLOCKED_MILLIS = 1_000;
     private static final long BUSY_BLOCKED_MILLIS = 15_000;
     private static final long STALL_MILLIS = 2_000;
     private static final long UNREADY_STALL_MILLIS = 5_000;
@@ -138,9 +139,11 @@ final class ImpairmentRule {
         return Optional.empty();
     }
 
-    /** Pauses also delay probes and syncs, so they take precedence as the cause. */
+    /** Pauses also delay probes and syncs, so they take precedence as the cause. A CPU quota is a series of short pauses. */
     private static Optional<Impairment> pauses(ServiceReport report) {
-        return report.isPaused() && !report.isConstrained()
+        boolean isThrottled =
+                report.isStarved() && !report.isCold() && report.portWaitMillis() >= STARVED_BLOCKED_MILLIS;
+        return isThrottled || (report.isPaused() && !report.isConstrained())
                 ? impaired(Cause.SLOW_RESPONSES, "its process is repeatedly paused", false)
                 : Optional.empty();
     }

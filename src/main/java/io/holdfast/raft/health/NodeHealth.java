@@ -228,10 +228,11 @@ public final class NodeHealth {
      */
     private void stepDown(LocalGroup group) {
         abandonedGroups.add(group.name());
-        LOG.warn("leadership group={} is given up, because it cannot be handed over", group.name());
         PlatformThreads.start("step-down", () -> {
             try {
                 Objects.requireNonNull(server.get()).stepDown(group.id(), STEP_DOWN_MILLIS);
+                // Not earlier, because logging takes a throttled process hundreds of milliseconds.
+                LOG.warn("leadership group={} is given up, because it cannot be handed over", group.name());
             } catch (RuntimeException e) {
                 if (group.leads()) {
                     LOG.warn("leadership group={} could not be given up: {}", group.name(), e.getMessage());

@@ -190,6 +190,17 @@ class ImpairmentRuleTest {
     }
 
     @Test
+    void starvedNodeIsImpairedAfterADelayOfOneSecondUnlessItIsCold() {
+        create(1);
+        nodes.get("n1").load = Load.STARVED;
+        nodes.get("n1").portWaitMillis = 1_000;
+        assertThat(judge("n1")).containsOnlyKeys("n1");
+
+        nodes.get("n1").isCold = true;
+        assertThat(judge("n1")).isEmpty();
+    }
+
+    @Test
     void oneObserverCannotImpairAnotherNode() {
         SEEDS.forEach(seed -> {
             var random = create(seed);
