@@ -89,6 +89,24 @@ class ConsensusRequestInterceptorTest {
         assertThat(heard).containsExactly("append", "vote", "vote");
     }
 
+    @Test
+    void replicaThatHangsHoldsABoundedNumberOfThreads() {
+        var hung = new CountDownLatch(1);
+        Thread.startVirtualThread(() -> listen(new RecordedCall<>(APPEND), hung).onMessage(append("n1.2", "g")));
+        Eventually.until(() -> heard.contains("append"), "the append to begin");
+        for (int retry = 0; retry < 16; retry++) {
+            var waiter = Thread.startVirtualThread(
+                    () -> listen(new RecordedCall<>(VOTE), hung).onMessage(vote("g")));
+            Eventually.until(() -> waiter.getState() == Thread.State.WAITING, "the vote to wait");
+        }
+        var call = new RecordedCall<>(VOTE);
+
+        listen(call, hung).onMessage(vote("g"));
+        hung.countDown();
+
+        assertThat(call.closed.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
+    }
+
     /** A Ratis peer starts voting as soon as it receives an append that does not mark it as catching up. */
     @Test
     void aRejoinedPeerCountsAsCatchingUpUntilItHasEnoughOfTheLog() {

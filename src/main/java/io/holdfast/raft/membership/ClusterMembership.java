@@ -105,7 +105,8 @@ public final class ClusterMembership {
                 peerDirectory, this::coordination, setup.primitives().contains(NODES), dataReplicas);
         this.load = new PeerLoadSurvey(peerDirectory, peerClients, dataGroups, groups);
         this.leaderHints = new LeaderHints(peerDirectory);
-        this.leadershipTransfer = new LeadershipTransfer(peerDirectory, peerClients, this::successors);
+        this.leadershipTransfer =
+                new LeadershipTransfer(peerDirectory, peerClients, this::successors, () -> links().lacksThreads());
         this.failureDetector = new FailureDetector(peerDirectory, peerClients, leaderHints);
         this.admissions = new AdmissionRequests(peerDirectory, peerClients, nodeRegistry, failureDetector);
         this.metadataCopy = new MetadataCopy(setup, codec, peerClients, node.identity());

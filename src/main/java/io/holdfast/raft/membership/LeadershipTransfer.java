@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -31,7 +32,7 @@ public final class LeadershipTransfer {
         TRANSFERRED,
         /** No acceptable member is eligible, or this node does not lead. */
         NO_SUCCESSOR,
-        /** No eligible member confirmed that it is ready, or this node cannot start threads. */
+        /** No eligible member confirmed that it is ready, or this node lacks threads. */
         DECLINED,
         FAILED,
         /** Nothing was attempted, because another transfer was in progress. That transfer has ended. */
@@ -41,14 +42,19 @@ public final class LeadershipTransfer {
     private final PeerDirectory peerDirectory;
     private final PeerClients peerClients;
     private final Function<LocalGroup, List<String>> successors;
+    private final BooleanSupplier lacksThreads;
     private final Map<String, CompletableFuture<Outcome>> running = new ConcurrentHashMap<>();
 
     /** @param successors returns the eligible peers, best first */
     LeadershipTransfer(
-            PeerDirectory peerDirectory, PeerClients peerClients, Function<LocalGroup, List<String>> successors) {
+            PeerDirectory peerDirectory,
+            PeerClients peerClients,
+            Function<LocalGroup, List<String>> successors,
+            BooleanSupplier lacksThreads) {
         this.peerDirectory = peerDirectory;
         this.peerClients = peerClients;
         this.successors = successors;
+        this.lacksThreads = lacksThreads;
     }
 
     /** Starts a transfer to the best eligible member. The future never completes exceptionally. */
@@ -67,7 +73,7 @@ public final class LeadershipTransfer {
             var outcome = Outcome.FAILED;
             try {
                 outcome = transfer(group, reason, isAcceptable);
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | OutOfMemoryError e) {
                 logFailure(group, reason, e);
             } finally {
                 running.remove(group.name(), transfer);
@@ -78,7 +84,7 @@ public final class LeadershipTransfer {
     }
 
     /** Ratis also reports a failure if another member has won, or if this node hears of its successor too late. */
-    private static void logFailure(LocalGroup group, TransferReason reason, RuntimeException failure) {
+    private static void logFailure(LocalGroup group, TransferReason reason, Throwable failure) {
         if (group.leads()) {
             LOG.warn(
                     "leadership group={} could not be handed over, although {}: {}",
@@ -94,8 +100,8 @@ public final class LeadershipTransfer {
     }
 
     private Outcome transfer(LocalGroup group, TransferReason reason, Predicate<String> isAcceptable) {
-        if (Thread.currentThread().isVirtual()) {
-            // The process has reached its limit of threads, at which Ratis cannot complete a change of role.
+        if (lacksThreads.getAsBoolean()) {
+            // Ratis could not complete the change of role.
             return Outcome.DECLINED;
         }
         var eligible = successors.apply(group).stream().filter(isAcceptable).toList();

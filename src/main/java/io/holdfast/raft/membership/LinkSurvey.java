@@ -91,6 +91,12 @@ public final class LinkSurvey implements LeaderLinks {
         service = own;
     }
 
+    /** Whether this node reports that it cannot start threads, or has lost one. */
+    boolean lacksThreads() {
+        var own = service;
+        return own != null && own.threads() != ServiceReport.Threads.AVAILABLE;
+    }
+
     /** See {@link Reachability#slow}. */
     public void markSlow(Set<String> nodes) {
         slowNodes = nodes;

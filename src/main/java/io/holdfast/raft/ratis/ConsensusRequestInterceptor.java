@@ -38,6 +38,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class ConsensusRequestInterceptor implements ServerInterceptor {
 
+    /** Callers retry on new connections, each with a thread, so a replica that hangs would use up all threads. */
+    private static final int WAITERS_MAX = 16;
+
     private static final Logger LOG = LoggerFactory.getLogger(ConsensusRequestInterceptor.class);
 
     private final ByteString self;
@@ -116,6 +119,10 @@ public final class ConsensusRequestInterceptor implements ServerInterceptor {
             }
             if (header != null && takesTurns(message)) {
                 turn = turnOf(header.getRaftGroupId().getId());
+                if (turn.getQueueLength() >= WAITERS_MAX) {
+                    close("this replica does not respond");
+                    return;
+                }
             }
             inTurn(() -> super.onMessage(heldBack(message)));
         }
@@ -131,14 +138,16 @@ public final class ConsensusRequestInterceptor implements ServerInterceptor {
         }
 
         private void refuse(RaftRpcRequestProto header) {
-            refused = true;
             var wanted = header.getReplyId().toStringUtf8();
             var caller = header.getRequestorId().toStringUtf8();
             LOG.warn(
                     "rejected a request from {} addressed to {}: this peer is {}", caller, wanted, self.toStringUtf8());
-            call.close(
-                    Status.UNAVAILABLE.withDescription("this is " + self.toStringUtf8() + ", not " + wanted),
-                    new Metadata());
+            close("this is " + self.toStringUtf8() + ", not " + wanted);
+        }
+
+        private void close(String reason) {
+            refused = true;
+            call.close(Status.UNAVAILABLE.withDescription(reason), new Metadata());
         }
 
         /** Runs under the lock as well: gRPC handles a call with a single message only when it is half-closed. */

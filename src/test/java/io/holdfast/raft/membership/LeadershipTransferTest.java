@@ -41,11 +41,13 @@ class LeadershipTransferTest {
 
     private final LocalGroup group = mock(LocalGroup.class);
     private final PeerClients peers = mock(PeerClients.class);
+    private final AtomicBoolean lacksThreads = new AtomicBoolean();
     private final LeadershipTransfer transfer = new LeadershipTransfer(
             PeerDirectory.of(
                     new NodeProperties("n1", null, "127.0.0.1", 0), new ClusterProperties("test", MEMBERS), 80),
             peers,
-            _ -> List.of("n2", "n3"));
+            _ -> List.of("n2", "n3"),
+            lacksThreads::get);
 
     LeadershipTransferTest() {
         when(group.name()).thenReturn("data-0");
@@ -73,6 +75,7 @@ class LeadershipTransferTest {
 
     @Test
     void noTransferStartsAtTheLimitOfThreads() {
+        lacksThreads.set(true);
         try (var _ = new ThreadLimit()) {
             assertOutcome(transfer.start(group, TransferReason.BLOCKED_LINK), Outcome.DECLINED);
         }
