@@ -17,7 +17,13 @@ check_node() { # display name, URL, remedy for a wrong URL, "true" if clients ne
   case ${4:-}/$code in
     true/[567] | true/28) say "note  $1 is not reachable from here; requests are forwarded, so only the nodes need to reach it"; return 1 ;;
   esac
-  case $code$output in 60*'has expired'*) check_failed "the certificate of $1 has expired: $RENEW"; return 1 ;; esac
+  case $code$output in
+    60*'has expired'*) check_failed "the certificate of $1 has expired: $RENEW"; return 1 ;;
+    51*'subject name'* | 60*'subject name'*)
+      check_failed "the certificate of $1 is for another host name: $fix, or $RENEW"
+      return 1
+      ;;
+  esac
   case $code/${head%%$'\n'*} in
     0/HTTP*' 200'*) ;;
     0/HTTP*' 503'*)

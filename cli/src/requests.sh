@@ -77,7 +77,7 @@ attempt_call() { # curl arguments; returns the exit code of curl
 is_tls_failure() { # node, exit code of curl
   local why
   case $2/$STATUS/$ANSWER in
-    51/* | 60/*) why="has an untrusted or expired certificate: specify its CA with --ca or HOLDFAST_CA" ;;
+    51/* | 60/*) why="has an untrusted or expired certificate: specify its CA with --ca or HOLDFAST_CA, or run $SELF doctor" ;;
     77/*) why="cannot be verified: curl finds no certificate in ${HOLDFAST_CA:-its default file}; correct --ca or HOLDFAST_CA" ;;
     */400/*'requires TLS'*) why="requires TLS: use https:// in its URL" ;;
     *) return 1 ;;

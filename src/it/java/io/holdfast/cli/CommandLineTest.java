@@ -415,4 +415,16 @@ class CommandLineTest {
         assertThat(run(command).output()).contains("untrusted or expired certificate", "--ca");
         assertThat(home.resolve("programs/curl.calls")).hasContent("call");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "certificate problem: unable to get local issuer certificate, specify its CA",
+        "certificate problem: certificate has expired, has expired: create a new one",
+        "no alternative certificate subject name matches target host name, is for another host name"
+    })
+    void doctorNamesWhyACertificateIsRejected(String error, String expected) throws IOException {
+        install("curl", "echo '* SSL: " + error + "' >&2; exit 60");
+
+        assertThat(run("doctor").output()).contains(expected);
+    }
 }
