@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /** Measures this node's disk from the progress of its groups, without touching it. Used by one thread. */
@@ -19,6 +20,7 @@ final class DiskLatency {
     private record Sample(long atMillis, long syncMillis) {}
 
     private final Deque<Sample> samples = new ArrayDeque<>();
+    private final Deque<Sample> fastest = new ArrayDeque<>();
     private SyncTimer.Totals counted = SyncTimer.Totals.NONE;
     private Map<Position, Long> waits = Map.of();
 
@@ -57,11 +59,22 @@ final class DiskLatency {
             samples.addLast(new Sample(nowMillis, TimeUnit.NANOSECONDS.toMillis(meanNanos)));
             counted = totals;
         }
-        if (samples.size() > SAMPLES_MAX) {
-            samples.removeFirst();
-        }
-        samples.removeIf(sample -> nowMillis - sample.atMillis() > SAMPLE_AGE_MILLIS_MAX);
-        var sorted = samples.stream().mapToLong(Sample::syncMillis).sorted().toArray();
+        var sorted = trimAndSort(samples, nowMillis);
         return sorted.length < SAMPLES_MIN ? -1 : sorted[sorted.length / 2];
+    }
+
+    /** Returns the shortest sync time of the recent rounds that had syncs; -1 if there are too few. */
+    long fastestSyncMillis(OptionalLong ofRoundNanos, long nowMillis) {
+        ofRoundNanos.ifPresent(nanos -> fastest.addLast(new Sample(nowMillis, TimeUnit.NANOSECONDS.toMillis(nanos))));
+        var sorted = trimAndSort(fastest, nowMillis);
+        return sorted.length < SAMPLES_MAX ? -1 : sorted[0];
+    }
+
+    private static long[] trimAndSort(Deque<Sample> history, long nowMillis) {
+        if (history.size() > SAMPLES_MAX) {
+            history.removeFirst();
+        }
+        history.removeIf(sample -> nowMillis - sample.atMillis() > SAMPLE_AGE_MILLIS_MAX);
+        return history.stream().mapToLong(Sample::syncMillis).sorted().toArray();
     }
 }

@@ -27,6 +27,8 @@ final class HandoverPolicy {
     private int ledGroups;
     private long gainedMillis = NEVER;
     private boolean isSlownessInherited;
+    private boolean wasWanted;
+    private boolean isRecurrence;
     private long retryMillis = RETRY_MILLIS_MIN;
     private long retryAtMillis = NEVER;
     private long declineMillis;
@@ -48,8 +50,12 @@ final class HandoverPolicy {
         var own = verdicts.get(self);
         boolean isWanted = own != null && groups > 0 && !(own.resemblesOverload() && isSlownessInherited);
         boolean isDeclining = nowMillis < declineUntilMillis;
+        if (isWanted && !wasWanted) {
+            isRecurrence = nowMillis - declineUntilMillis < RECURRENCE_MILLIS;
+        }
+        wasWanted = isWanted;
         if (isWanted && !isDeclining) {
-            declineMillis = nowMillis - declineUntilMillis < RECURRENCE_MILLIS ? 2 * declineMillis : DECLINE_MILLIS_MIN;
+            declineMillis = isRecurrence ? 2 * declineMillis : DECLINE_MILLIS_MIN;
         }
         if (isWanted || (own != null && isDeclining)) {
             declineUntilMillis = nowMillis + declineMillis;
@@ -65,6 +71,14 @@ final class HandoverPolicy {
             return true;
         }
         return false;
+    }
+
+    /**
+     * Whether the current offer follows an earlier one. A slow node then passes over the successors that decline, so that
+     * slowness that follows the leadership goes round the cluster only once.
+     */
+    boolean isRecurrence() {
+        return isRecurrence;
     }
 
     /** A failed transfer pauses its group, unlike a declined one, so the delay between such attempts has no limit. */

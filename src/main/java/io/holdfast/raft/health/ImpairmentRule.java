@@ -32,6 +32,7 @@ final class ImpairmentRule {
     private static final long BLOCKED_MILLIS = 5_000;
     private static final long STARVED_BLOCKED_MILLIS = 1_000;
     private static final long BUSY_BLOCKED_MILLIS = 15_000;
+    private static final long BACKLOG_MILLIS = 1_000;
     private static final long STALL_MILLIS = 2_000;
     private static final long UNREADY_STALL_MILLIS = 5_000;
     static final long SLOW_MILLIS = 100;
@@ -130,9 +131,7 @@ final class ImpairmentRule {
         if (report.auditFailure() != null) {
             return impaired(Cause.AUDIT, report.auditFailure(), true);
         }
-        if (!report.isPaused()
-                && !report.isConstrained()
-                && report.portWaitMillis() >= (report.isBusy() ? BUSY_BLOCKED_MILLIS : BLOCKED_MILLIS)) {
+        if (!report.isPaused() && report.portWaitMillis() >= (report.isBusy() ? BUSY_BLOCKED_MILLIS : BLOCKED_MILLIS)) {
             return impaired(
                     Cause.HTTP_BLOCKED, "one has been waiting for " + Phrases.duration(report.portWaitMillis()), false);
         }
@@ -161,8 +160,8 @@ final class ImpairmentRule {
     private Optional<Impairment> failedProbes(String node, ServiceReport report) {
         var observations = observations(node);
         var failures = observations.stream()
-                .filter(seen -> !isTimeout(seen.result()) || !(seen.isUnreliable() || report.isConstrained()))
-                .flatMap(seen -> lastingFailure(seen.result(), FAILED_ROUNDS, report.isBusy()).stream())
+                .filter(seen -> !isTimeout(seen.result(), report) || !(seen.isUnreliable() || report.isConstrained()))
+                .flatMap(seen -> lastingFailure(seen.result(), report, FAILED_ROUNDS, report.isBusy()).stream())
                 .toList();
         if (!isMajority(failures.size(), observations)) {
             return Optional.empty();
@@ -171,7 +170,7 @@ final class ImpairmentRule {
         boolean isOverloaded = report.isBusy() || report.portWaitMillis() > 0;
         // A node that the others merely cannot reach still serves its own clients, by forwarding.
         return impaired(
-                isOverloaded && cause == Cause.HTTP_TIMEOUT ? Cause.HTTP_BLOCKED : cause,
+                isOverloaded && isTimeout(cause, report) ? Cause.HTTP_BLOCKED : cause,
                 failures.getFirst().detail(),
                 cause == Cause.CLOCK
                         || cause == Cause.CERTIFICATE
@@ -189,35 +188,39 @@ final class ImpairmentRule {
         }
         boolean mayBeLate = report.isBusy() || report.isPaused() || ofLeader.isBusy();
         return resultFor(leader, report)
-                .filter(result -> !isTimeout(result) || !(report.isConstrained() || ofLeader.isConstrained()))
-                .flatMap(result -> lastingFailure(result, FORWARDING_ROUNDS, mayBeLate)
+                .filter(result -> !isTimeout(result, ofLeader) || !(report.isConstrained() || ofLeader.isConstrained()))
+                .flatMap(result -> lastingFailure(result, ofLeader, FORWARDING_ROUNDS, mayBeLate)
                         .flatMap(failure -> impaired(
                                 Cause.FORWARDING,
                                 failure.detail(),
                                 failure.cause() != Cause.SECRET || result.failedRounds() >= SECRET_ROUNDS)));
     }
 
-    private static boolean isTimeout(ProbeResult result) {
-        return result.failure() != null && result.failure().cause() == Cause.HTTP_TIMEOUT;
+    private static boolean isTimeout(ProbeResult result, ServiceReport target) {
+        return result.failure() != null && isTimeout(result.failure().cause(), target);
     }
 
-    private static Optional<Symptom> lastingFailure(ProbeResult result, int rounds, boolean isBusy) {
+    /** Includes the connections that a full backlog drops or resets. */
+    private static boolean isTimeout(Cause cause, ServiceReport target) {
+        return cause == Cause.HTTP_TIMEOUT || (cause == Cause.HTTP_ERROR && target.portWaitMillis() >= BACKLOG_MILLIS);
+    }
+
+    private static Optional<Symptom> lastingFailure(
+            ProbeResult result, ServiceReport target, int rounds, boolean isBusy) {
         return Optional.ofNullable(result.failure())
-                .filter(failure -> result.failedRounds()
-                        >= (isBusy && failure.cause() == Cause.HTTP_TIMEOUT ? BUSY_ROUNDS : rounds));
+                .filter(_ -> result.failedRounds() >= (isBusy && isTimeout(result, target) ? BUSY_ROUNDS : rounds));
     }
 
     /** All members of a group write the same entries, so load does not explain a difference between their disks. */
     private Optional<Impairment> slowDisk(String node, ServiceReport report) {
-        var usual = others(node)
-                .mapToLong(ServiceReport::syncMillis)
-                .filter(millis -> millis >= 0)
-                .summaryStatistics();
-        return usual.getCount() >= 2 && isSlow(report.syncMillis(), usual.getMax())
+        boolean lacksCpu = reports.values().stream().anyMatch(any -> any.cpu().isShort());
+        ToLongFunction<ServiceReport> sync = lacksCpu ? ServiceReport::fastestSyncMillis : ServiceReport::syncMillis;
+        long ownMillis = sync.applyAsLong(report);
+        var usual = others(node).mapToLong(sync).filter(millis -> millis >= 0).summaryStatistics();
+        return usual.getCount() >= 2 && isSlow(ownMillis, usual.getMax())
                 ? impaired(
                         Cause.SLOW_DISK,
-                        "a sync takes %d ms, and at most %d ms on the other nodes"
-                                .formatted(report.syncMillis(), usual.getMax()),
+                        "a sync takes %d ms, and at most %d ms on the other nodes".formatted(ownMillis, usual.getMax()),
                         false)
                 : Optional.empty();
     }

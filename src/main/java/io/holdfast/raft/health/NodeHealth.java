@@ -55,7 +55,7 @@ public final class NodeHealth {
     private final ClusterMembership membership;
     private final Supplier<@Nullable RatisServer> server;
     private final HandoverPolicy handover;
-    private final RestartPolicy restart;
+    private final RestartPolicy restart = new RestartPolicy();
     private final SessionExtension extension = new SessionExtension();
     private final SlownessMemory slowness = new SlownessMemory();
 
@@ -82,7 +82,6 @@ public final class NodeHealth {
         this.membership = membership;
         this.server = server;
         this.handover = new HandoverPolicy(self);
-        this.restart = new RestartPolicy(self);
     }
 
     /** Starts to measure, and to be probed. Called once the web server is running. */
@@ -195,17 +194,16 @@ public final class NodeHealth {
     }
 
     private void handOver(LocalGroup group, ServiceMeasurement measuring, boolean lacksCpu) {
-        if (lacksCpu && mayStepDown(group) && membership.hasWillingSuccessor(group)) {
+        if (lacksCpu && mayStepDown(group) && (!handover.isRecurrence() || membership.hasWillingSuccessor(group))) {
             stepDown(group);
             return;
         }
         var cause = Objects.requireNonNull(verdicts.get(self)).cause();
         // With a stalled disk, this node cannot store its vote for a successor.
         if (cause != Cause.STALLED_DISK || isMajorityAhead(group, measuring)) {
-            var reason = cause.mayFollowLoad() ? TransferReason.SLOW_SERVICE : TransferReason.FAILED_SERVICE;
             var unused = membership
                     .leadershipTransfer()
-                    .start(group, reason, peer -> !verdicts.containsKey(PeerDirectory.nodeOf(peer)))
+                    .start(group, reasonFor(cause), peer -> !verdicts.containsKey(PeerDirectory.nodeOf(peer)))
                     .thenAccept(outcome -> {
                         if (outcome == LeadershipTransfer.Outcome.FAILED) {
                             handover.onFailure();
@@ -215,6 +213,13 @@ public final class NodeHealth {
                         }
                     });
         }
+    }
+
+    private TransferReason reasonFor(Cause cause) {
+        if (!cause.mayFollowLoad()) {
+            return TransferReason.FAILED_SERVICE;
+        }
+        return handover.isRecurrence() ? TransferReason.RECURRING_SLOWNESS : TransferReason.SLOW_SERVICE;
     }
 
     private boolean mayStepDown(LocalGroup group) {

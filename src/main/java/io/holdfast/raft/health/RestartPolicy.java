@@ -1,6 +1,7 @@
 package io.holdfast.raft.health;
 
 import io.holdfast.raft.peer.LinkReport;
+import io.holdfast.raft.peer.ServiceReport.Threads;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -8,19 +9,14 @@ import java.util.Set;
 
 /**
  * Decides when a node that lacks threads exits. It cannot hand over its leadership, because Ratis needs new threads for
- * each change of role. Nothing may restart the node, so it exits only if a majority of each of its groups keeps running.
+ * each change of role. Nothing may restart the node, so it exits only if a healthy majority of each of its groups remains.
  */
 final class RestartPolicy {
 
     /** Twice the age of a fresh report, so that of two nodes that exit, one has seen the report of the other. */
     private static final long DELAY_MILLIS = 2 * ServiceMeasurement.FRESH_MILLIS;
 
-    private final String self;
     private long dispensableMillis;
-
-    RestartPolicy(String self) {
-        this.self = self;
-    }
 
     /**
      * Returns whether to exit now. Called by one thread, in each check that finds this node without its threads.
@@ -40,17 +36,12 @@ final class RestartPolicy {
         dispensableMillis = 0;
     }
 
-    private boolean stays(LinkReport report, Set<String> impaired) {
+    private static boolean stays(LinkReport report, Set<String> impaired) {
         var service = report.service();
-        if (service == null || report.ageMillis() > ServiceMeasurement.FRESH_MILLIS) {
-            return false;
-        }
-        return switch (service.threads()) {
-            case AVAILABLE -> !impaired.contains(report.node());
-            case EXHAUSTED -> false;
-            // Such nodes would otherwise wait for each other, so they restart in the order of their names.
-            case LOST -> report.node().compareTo(self) > 0;
-        };
+        return service != null
+                && service.threads() == Threads.AVAILABLE
+                && report.ageMillis() <= ServiceMeasurement.FRESH_MILLIS
+                && !impaired.contains(report.node());
     }
 
     private static boolean hasMajority(List<String> members, List<LinkReport> staying) {

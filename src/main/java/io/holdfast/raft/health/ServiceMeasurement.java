@@ -37,6 +37,7 @@ final class ServiceMeasurement {
     private final Map<String, Long> exceededIndexes = new HashMap<>();
     private List<ProbeResult> results = List.of();
     private long syncMillis = -1;
+    private long fastestSyncMillis = -1;
     private long uptimeMillis;
     private long portWaitMillis;
     private long stallMillis;
@@ -75,6 +76,7 @@ final class ServiceMeasurement {
                 stallMillis,
                 disk.recentStallMillis(),
                 syncMillis,
+                fastestSyncMillis,
                 sensors.audit().failure(),
                 results);
     }
@@ -125,6 +127,7 @@ final class ServiceMeasurement {
         }
         var own = report();
         syncMillis = disk.syncMillis(sensors.syncs().totals(), nowMillis);
+        fastestSyncMillis = disk.fastestSyncMillis(sensors.syncs().takeFastestNanos(), nowMillis);
         // A series outlasts missing reports, which are frequent while packets are lost.
         series.keySet().retainAll(directory.others());
         var nextResults = new ArrayList<ProbeResult>();

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param stallMillis for how long one of its groups has been waiting for the disk; -1 if it has no replica
  * @param recentStallMillis the sum of such waits in the last 8 s
  * @param syncMillis the median of its recent log syncs; -1 if there were too few
+ * @param fastestSyncMillis their minimum, which a shortage of CPU time does not raise; -1 if there were too few
  * @param auditFailure why it cannot write its audit trail; null if it can
  */
 public record ServiceReport(
@@ -25,6 +26,7 @@ public record ServiceReport(
         long stallMillis,
         long recentStallMillis,
         long syncMillis,
+        long fastestSyncMillis,
         @Nullable String auditFailure,
         List<ProbeResult> probes) {
 

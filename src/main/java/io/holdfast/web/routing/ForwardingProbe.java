@@ -3,6 +3,7 @@ package io.holdfast.web.routing;
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.ConnectionErrors;
 import io.holdfast.cluster.NodeProbe;
+import io.holdfast.cluster.PeerNames;
 import io.holdfast.cluster.Symptom;
 import io.holdfast.cluster.Symptom.Cause;
 import io.holdfast.core.Access;
@@ -11,6 +12,9 @@ import io.holdfast.web.Caller;
 import io.holdfast.web.PathPrefix;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -29,6 +33,10 @@ import org.springframework.util.StringUtils;
 public final class ForwardingProbe implements NodeProbe, AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /** Long enough for one retransmission. */
+    private static final int CONNECT_MILLIS = 2_000;
+
     private static final Caller NO_CLIENT = new Caller("probe", "", Access.METRICS, "");
 
     private final HttpClient client;
@@ -60,7 +68,9 @@ public final class ForwardingProbe implements NodeProbe, AutoCloseable {
 
             return judge(node, response);
         } catch (HttpTimeoutException _) {
-            return new Symptom(Cause.HTTP_TIMEOUT, base + " does not respond");
+            return dropsConnections(node.forward())
+                    ? new Symptom(Cause.HTTP_ERROR, base + " does not respond to connection attempts")
+                    : new Symptom(Cause.HTTP_TIMEOUT, base + " does not respond");
         } catch (IOException e) {
             boolean isInvalid = NestedExceptionUtils.getMostSpecificCause(e) instanceof CertificateExpiredException;
             return new Symptom(
@@ -69,6 +79,18 @@ public final class ForwardingProbe implements NodeProbe, AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return null;
+        }
+    }
+
+    /** The kernels establish a connection however busy the processes are, so this tells a firewall from load. */
+    private static boolean dropsConnections(URI url) {
+        int defaultPort = url.getScheme().equalsIgnoreCase("https") ? 443 : 80;
+        int port = url.getPort() < 0 ? defaultPort : url.getPort();
+        try (var socket = new Socket()) {
+            socket.connect(new InetSocketAddress(PeerNames.of(url.getHost())[0], port), CONNECT_MILLIS);
+            return false;
+        } catch (IOException e) {
+            return e instanceof SocketTimeoutException;
         }
     }
 

@@ -53,6 +53,30 @@ class DiskLatencyTest {
         assertThat(disk.syncMillis(syncs.totals(), 64_500)).isEqualTo(-1);
     }
 
+    @Test
+    void fastestSyncIsSlowOnlyIfAllRecentOnesWere() {
+        assertThat(fastestOf(8, 400)).isEqualTo(-1);
+        assertThat(fastestOf(1, 400, 2, 400)).isEqualTo(2);
+        assertThat(fastestOf(8, 400)).isEqualTo(2);
+        assertThat(fastestOf(1, 400)).isEqualTo(400);
+
+        disk.discardLatest(syncs.totals());
+        assertThat(fastestOf(1)).isEqualTo(400);
+        assertThat(fastestOf(60)).isEqualTo(-1);
+    }
+
+    private long fastestOf(int rounds, long... syncMillis) {
+        long result = 0;
+        for (int round = 0; round < rounds; round++) {
+            for (long millis : syncMillis) {
+                syncs.record(TimeUnit.MILLISECONDS.toNanos(millis));
+            }
+            nowMillis += 1_000;
+            result = disk.fastestSyncMillis(syncs.takeFastestNanos(), nowMillis);
+        }
+        return result;
+    }
+
     private long waitAt(long index) {
         return disk.stallMillis(List.of(new DiskLatency.Position("data-0", index)), 250);
     }

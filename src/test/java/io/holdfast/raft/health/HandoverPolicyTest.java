@@ -26,6 +26,22 @@ class HandoverPolicyTest {
     }
 
     @Test
+    void onlyARecurringImpairmentWaitsForAWillingSuccessor() {
+        offers(verdict("n1", Cause.SLOW_DISK), true, 30_000);
+        assertThat(policy.isRecurrence()).isFalse();
+
+        for (long healthyMillis : List.of(5_000L, 500_000L)) {
+            offers(Map.of(), false, healthyMillis);
+            offers(verdict("n1", Cause.SLOW_DISK), true, TICK_MILLIS);
+            assertThat(policy.isRecurrence()).isTrue();
+        }
+
+        offers(Map.of(), false, 720_000);
+        offers(verdict("n1", Cause.SLOW_DISK), true, TICK_MILLIS);
+        assertThat(policy.isRecurrence()).isFalse();
+    }
+
+    @Test
     void followerDeclinesOnlyWhileItIsImpaired() {
         assertThat(offers(verdict("n1", Cause.SLOW_DISK), false, 5_000)).isZero();
         assertThat(policy.declinesLeadership()).isTrue();

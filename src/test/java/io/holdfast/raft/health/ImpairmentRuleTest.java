@@ -42,6 +42,7 @@ class ImpairmentRuleTest {
         long stallMillis;
         long recentStallMillis;
         long syncMillis = 2;
+        long fastestSyncMillis = 1;
         String auditFailure;
 
         ServiceReport report() {
@@ -55,6 +56,7 @@ class ImpairmentRuleTest {
                     stallMillis,
                     recentStallMillis,
                     syncMillis,
+                    fastestSyncMillis,
                     auditFailure,
                     List.copyOf(probes.values()));
         }
@@ -144,7 +146,7 @@ class ImpairmentRuleTest {
                     member.load = Load.CONSTRAINED;
                     member.isPaused = random.nextBoolean();
                     member.stallMillis = random.nextLong(5_000);
-                    member.portWaitMillis = random.nextLong(60_000);
+                    member.portWaitMillis = random.nextLong(15_000);
                     forOthers(node, other -> {
                         probe(other, node, 0, random.nextInt(60), random.nextBoolean() ? Cause.HTTP_TIMEOUT : null);
                         probe(node, other, 0, random.nextInt(60), random.nextBoolean() ? Cause.HTTP_TIMEOUT : null);
@@ -162,12 +164,43 @@ class ImpairmentRuleTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"HTTP_ERROR", "CERTIFICATE", "CLOCK", "SECRET", "AUDIT", "STALLED_DISK", "THREADS"})
+    @EnumSource(
+            names = {"HTTP_ERROR", "CERTIFICATE", "CLOCK", "SECRET", "AUDIT", "STALLED_DISK", "SLOW_DISK", "THREADS"})
     void shortageOfCpuTimeHidesNoFailure(Cause cause) {
         plant("n1", cause, create(1));
-        nodes.values().forEach(node -> node.load = Load.CONSTRAINED);
+        for (var node : nodes.values()) {
+            node.load = Load.CONSTRAINED;
+            node.syncMillis = -1;
+        }
 
         assertThat(judge("n1").get("n1").cause()).isEqualTo(cause);
+    }
+
+    @Test
+    void nodeThatIsShortOfCpuTimeMustStillAcceptConnections() {
+        create(1);
+        nodes.get("n1").load = Load.CONSTRAINED;
+        nodes.get("n1").portWaitMillis = 15_000;
+
+        assertThat(judge("n1").get("n1").cause()).isEqualTo(Cause.HTTP_BLOCKED);
+    }
+
+    @Test
+    void connectionsThatAFullBacklogDropsAreNoFailureOfABusyNode() {
+        plant("n1", Cause.HTTP_ERROR, create(1));
+        nodes.get("n1").load = Load.SATURATED;
+        nodes.get("n1").portWaitMillis = 1_000;
+
+        assertThat(judge("n1")).isEmpty();
+    }
+
+    @Test
+    void throttledNodeHasNoSlowDiskIfOneRecentSyncWasFast() {
+        create(1);
+        nodes.get("n1").load = Load.CONSTRAINED;
+        nodes.get("n1").syncMillis = 400;
+
+        assertThat(judge("n1")).isEmpty();
     }
 
     @ParameterizedTest
@@ -346,7 +379,10 @@ class ImpairmentRuleTest {
             case THREADS -> member.threads = random.nextBoolean() ? Threads.EXHAUSTED : Threads.LOST;
             case AUDIT -> member.auditFailure = "no space";
             case STALLED_DISK -> member.stallMillis = random.nextLong(5_000, 7_000);
-            case SLOW_DISK -> member.syncMillis = random.nextLong(100, 400);
+            case SLOW_DISK -> {
+                member.syncMillis = random.nextLong(100, 400);
+                member.fastestSyncMillis = 100;
+            }
             case SLOW_RESPONSES ->
                 forOthers(node, other -> {
                     probe(other, node, random.nextLong(200, 900), 0, null);

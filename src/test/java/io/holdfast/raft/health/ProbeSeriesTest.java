@@ -65,6 +65,16 @@ class ProbeSeriesTest {
     }
 
     @Test
+    void failureIsReportedUntilTheNextProbeHasEnded() {
+        var failure = new Symptom(Symptom.Cause.HTTP_ERROR, "dropped");
+        var calls = new AtomicInteger();
+        var series = seriesOf(_ -> calls.incrementAndGet() == 1 ? failure : response.join());
+        Eventually.until(TIMEOUT, "the failure", () -> series.round(true, 0).failure(), failure::equals);
+
+        assertThat(series.round(true, 0).failure()).isEqualTo(failure);
+    }
+
+    @Test
     void delayThatDistanceOrLoadExplainsIsNoSlowness() throws InterruptedException {
         var series = answeredAfter(5);
 

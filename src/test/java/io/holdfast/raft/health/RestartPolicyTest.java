@@ -29,13 +29,12 @@ class RestartPolicyTest {
 
     private static final class Node {
         final String name;
-        final RestartPolicy policy;
+        final RestartPolicy policy = new RestartPolicy();
         final Map<String, LinkReport> received = new TreeMap<>();
         Threads threads = AVAILABLE;
 
         Node(String name) {
             this.name = name;
-            this.policy = new RestartPolicy(name);
         }
 
         boolean exits(List<String> members) {
@@ -75,7 +74,7 @@ class RestartPolicyTest {
 
     @Test
     void onlyAnUninterruptedShortageEndsTheNode() {
-        var policy = new RestartPolicy("n2");
+        var policy = new RestartPolicy();
         assertThat(policy.tick(List.of(GROUP), List.of(N1, N3), Set.of(), 3_000))
                 .isFalse();
         policy.reset();
@@ -103,19 +102,17 @@ class RestartPolicyTest {
     }
 
     @Test
-    void nodesThatHaveLostAThreadRestartInTurn() {
-        assertThat(exits(List.of(GROUP), Set.of("n1", "n3"), report("n1", LOST), report("n3", LOST)))
-                .isFalse();
-        assertThat(exits(List.of(GROUP), Set.of("n3"), N1, report("n3", LOST))).isTrue();
+    void nodeThatHasLostAThreadIsNotPartOfTheMajority() {
+        assertThat(exits(List.of(GROUP), Set.of("n3"), N1, report("n3", LOST))).isFalse();
     }
 
     private static boolean exits(List<List<String>> groups, Set<String> impaired, LinkReport... others) {
-        return new RestartPolicy("n2").tick(groups, List.of(others), impaired, 60_000);
+        return new RestartPolicy().tick(groups, List.of(others), impaired, 60_000);
     }
 
     private static LinkReport report(String node, Threads threads, String... unreached) {
-        var service =
-                new ServiceReport(false, false, ServiceReport.Cpu.UNKNOWN, threads, true, 0, 0, 0, 1, null, List.of());
+        var service = new ServiceReport(
+                false, false, ServiceReport.Cpu.UNKNOWN, threads, true, 0, 0, 0, 1, 1, null, List.of());
         return new LinkReport(node, 0, List.of(unreached), List.of(), false, service);
     }
 }
