@@ -1,5 +1,7 @@
 package io.holdfast.raft.health;
 
+import io.holdfast.cluster.Symptom.Cause;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -15,13 +17,14 @@ final class HandoverPolicy {
     private static final long RETRY_MILLIS_MAX = 30_000;
     private static final long DECLINE_MILLIS_MIN = 60_000;
 
-    /** A handover this soon after the node has stopped declining leadership is a recurrence. */
+    /** A handover is recent until this long after the node has stopped declining leadership. */
     private static final long RECURRENCE_MILLIS = 600_000;
 
     /** Late or missing responses this soon after taking a group from a node that had them have probably come with its load. */
     private static final long INHERITANCE_MILLIS = 30_000;
 
     private final String self;
+    private final Set<Cause> recentCauses = EnumSet.noneOf(Cause.class);
     private Set<String> slowNodes = Set.of();
     private long otherSlowMillis = NEVER;
     private int ledGroups;
@@ -50,12 +53,17 @@ final class HandoverPolicy {
         var own = verdicts.get(self);
         boolean isWanted = own != null && groups > 0 && !(own.resemblesOverload() && isSlownessInherited);
         boolean isDeclining = nowMillis < declineUntilMillis;
-        if (isWanted && !wasWanted) {
-            isRecurrence = nowMillis - declineUntilMillis < RECURRENCE_MILLIS;
+        boolean followsHandover = nowMillis - declineUntilMillis < RECURRENCE_MILLIS;
+        if (!followsHandover) {
+            recentCauses.clear();
+        }
+        if (own != null && isWanted) {
+            boolean isKnown = !recentCauses.add(own.cause());
+            isRecurrence = isKnown && (isRecurrence || !wasWanted);
         }
         wasWanted = isWanted;
         if (isWanted && !isDeclining) {
-            declineMillis = isRecurrence ? 2 * declineMillis : DECLINE_MILLIS_MIN;
+            declineMillis = followsHandover ? 2 * declineMillis : DECLINE_MILLIS_MIN;
         }
         if (isWanted || (own != null && isDeclining)) {
             declineUntilMillis = nowMillis + declineMillis;
@@ -74,7 +82,7 @@ final class HandoverPolicy {
     }
 
     /**
-     * Whether the current offer follows an earlier one. A slow node then passes over the successors that decline, so that
+     * Whether the current offer has the cause of a recent one. A slow node then passes over the successors that decline, so that
      * slowness that follows the leadership goes round the cluster only once.
      */
     boolean isRecurrence() {

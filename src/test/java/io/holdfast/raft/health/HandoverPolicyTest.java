@@ -36,6 +36,10 @@ class HandoverPolicyTest {
             assertThat(policy.isRecurrence()).isTrue();
         }
 
+        offers(Map.of(), false, 5_000);
+        offers(verdict("n1", Cause.SLOW_RESPONSES), true, 5_000);
+        assertThat(policy.isRecurrence()).isFalse();
+
         offers(Map.of(), false, 720_000);
         offers(verdict("n1", Cause.SLOW_DISK), true, TICK_MILLIS);
         assertThat(policy.isRecurrence()).isFalse();
