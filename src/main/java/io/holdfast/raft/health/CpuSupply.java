@@ -19,6 +19,9 @@ final class CpuSupply {
     /** A process is repeatedly paused if this many of the last 8 checks were late. */
     private static final int LATE_CHECKS = 6;
 
+    /** Fewer suffice once it is known to be starved, because clients soon give up the locks of such a leader. */
+    private static final int STARVED_LATE_CHECKS = 2;
+
     /** A node is saturated if it was behind in this many of the last 32 checks. */
     private static final int BEHIND_CHECKS = 8;
 
@@ -42,6 +45,7 @@ final class CpuSupply {
     private final Deque<Step> stepsBehind = new ArrayDeque<>();
     private int behindChecks;
     private int lateChecks;
+    private boolean isStarved;
 
     /** @param benchmark see {@link CpuBenchmark#percent} */
     CpuSupply(IntSupplier benchmark) {
@@ -62,11 +66,12 @@ final class CpuSupply {
     }
 
     boolean isPaused() {
-        return Integer.bitCount(lateChecks) >= LATE_CHECKS;
+        return Integer.bitCount(lateChecks) >= (isStarved ? STARVED_LATE_CHECKS : LATE_CHECKS);
     }
 
     /** @param others the reports of the other running nodes */
     Cpu compare(List<Cpu> others) {
+        isStarved = false;
         if (!isSaturated()) {
             boolean isNeeded = others.stream()
                     .anyMatch(other -> other.load() != Load.NORMAL && other.percent() <= STARVED_PERCENT_MAX);
@@ -80,7 +85,7 @@ final class CpuSupply {
         long faster = others.stream()
                 .filter(other -> other.percent() > Math.max(STARVED_PERCENT_MAX, STARVED_FACTOR * percent))
                 .count();
-        boolean isStarved = percent <= STARVED_PERCENT_MAX && 2 * faster > others.size();
+        isStarved = percent <= STARVED_PERCENT_MAX && 2 * faster > others.size();
         return new Cpu(isStarved ? Load.STARVED : Load.CONSTRAINED, percent);
     }
 

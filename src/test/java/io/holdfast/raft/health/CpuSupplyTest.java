@@ -58,11 +58,25 @@ class CpuSupplyTest {
         run(32, 250, 5, false);
 
         run(3, 400, 10, false);
-        assertThat(supply.compare(UNLIMITED).load()).isEqualTo(Load.STARVED);
+        assertThat(supply.compare(others(-1, -1)).load()).isEqualTo(Load.CONSTRAINED);
         assertThat(supply.isPaused()).isFalse();
 
         run(3, 400, 10, false);
         assertThat(supply.isPaused()).isTrue();
+    }
+
+    @Test
+    void twoLateChecksOfAStarvedProcessArePauses() {
+        run(8, 250, 10, true);
+        run(1, 400, 10, true);
+        assertThat(supply.compare(UNLIMITED).load()).isEqualTo(Load.STARVED);
+        assertThat(supply.isPaused()).isFalse();
+
+        run(1, 400, 10, true);
+        assertThat(supply.isPaused()).isTrue();
+
+        supply.compare(others(10, 10));
+        assertThat(supply.isPaused()).isFalse();
     }
 
     @Test
