@@ -181,9 +181,10 @@ final class ImpairmentRule {
 
     private Optional<Impairment> failedForwarding(ServiceReport report, String leader) {
         var ofLeader = reports.get(leader);
-        if (ofLeader == null
-                || !report.forwardsRequests()
-                || observations(leader).stream().noneMatch(seen -> seen.result().isSteady())) {
+        boolean othersReachLeader = reports.values().stream()
+                .flatMap(observer -> resultFor(leader, observer).stream())
+                .anyMatch(ProbeResult::isSteady);
+        if (ofLeader == null || !report.forwardsRequests() || !othersReachLeader) {
             return Optional.empty();
         }
         boolean mayBeLate = report.isBusy() || report.isPaused() || ofLeader.isBusy();

@@ -337,14 +337,16 @@ class ImpairmentRuleTest {
     @ParameterizedTest
     @EnumSource(names = {"HTTP_BLOCKED", "HTTP_TIMEOUT", "HTTP_ERROR", "SLOW_DISK"})
     void nodeThatCannotForwardIsUnreadyDespiteAMilderFault(Cause milder) {
-        var random = create(1);
-        plant("n2", milder, random);
-        plant("n2", Cause.FORWARDING, random);
+        Seeds.count(100).forEach(seed -> {
+            var random = create(seed);
+            plant("n2", milder, random);
+            plant("n2", Cause.FORWARDING, random);
 
-        var verdict = judge("n1").get("n2");
+            var verdict = judge("n1").get("n2");
 
-        assertThat(verdict.cause()).isEqualTo(Cause.FORWARDING);
-        assertThat(verdict.isUnready()).isTrue();
+            assertThat(verdict.cause()).isEqualTo(Cause.FORWARDING);
+            assertThat(verdict.isUnready()).isTrue();
+        });
     }
 
     @Test
