@@ -71,7 +71,7 @@ record Impairment(Cause cause, String detail, boolean isUnready) {
             case STALLED_DISK, SLOW_DISK ->
                 "Stop other programs that use the volume of its data directory, or repair it. The node then recovers by itself. Otherwise replace the disk.";
             case SLOW_RESPONSES ->
-                "Check its network for packet loss, and its machine for CPU throttling, swapping and long garbage collections.";
+                "Check its network for packet loss or a saturated link, and its machine for CPU throttling, swapping and long garbage collections.";
             case THREADS ->
                 "Raise its limit of processes: TasksMax, the container's pids limit or ulimit -u. Then start it if it has exited, or restart it if this finding remains.";
         };
