@@ -99,6 +99,30 @@ class ImpairedNodeTrial extends ImpairedNodeContract {
         assertIsAvoided(leader, HTTP_BLOCKED, "does not respond");
     }
 
+    @Test
+    void followerWhoseHttpTrafficIsBlockedBothWaysIsUnready() {
+        for (var other : cluster.namesWithout(follower)) {
+            dropHttp(follower, other);
+            dropHttp(other, follower);
+        }
+
+        assertIsAvoided(follower, NODE_IMPAIRED, "cannot forward");
+        awaitReadiness(follower, false);
+    }
+
+    private void dropHttp(String from, String to) {
+        firewall.filter(to, "ip saddr %s tcp dport %d drop".formatted(firewall.address(from), url(to).getPort()));
+    }
+
+    @Test
+    void slowLeaderIsReplacedAlthoughTheOthersWereRecentlyImpaired() throws Exception {
+        for (int fault = 0; fault < cluster.names().size(); fault++) {
+            var node = leader;
+            whileStalled(node, Duration.ofMillis(300), () -> assertIsAvoided(node, NODE_IMPAIRED, "slow disk"));
+            awaitHealth();
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void nodeWithPacketLossIsAvoided(boolean leads) {
