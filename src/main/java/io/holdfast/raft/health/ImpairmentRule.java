@@ -32,7 +32,6 @@ final class ImpairmentRule {
     private static final long BLOCKED_MILLIS = 5_000;
     private static final long STARVED_BLOCKED_MILLIS = 1_000;
     private static final long BUSY_BLOCKED_MILLIS = 15_000;
-    private static final long BACKLOG_MILLIS = 1_000;
     private static final long STALL_MILLIS = 2_000;
     private static final long UNREADY_STALL_MILLIS = 5_000;
     static final long SLOW_MILLIS = 100;
@@ -111,12 +110,12 @@ final class ImpairmentRule {
     /** Names the lack of CPU time instead of its effects. Without any effect, it is no impairment. */
     private Impairment attributeToCpu(String node, Impairment verdict) {
         var report = Objects.requireNonNull(reports.get(node));
-        if (!report.isStarved() || !verdict.resemblesOverload()) {
+        if (!report.isStarved() || !(verdict.resemblesOverload() || verdict.cause() == Cause.FORWARDING)) {
             return verdict;
         }
         var detail = "its process is throttled or paused, and gets only %d %% of a CPU core"
                 .formatted(report.cpu().percent());
-        return new Impairment(Cause.SLOW_RESPONSES, detail, false);
+        return new Impairment(Cause.SLOW_RESPONSES, detail, verdict.isUnready());
     }
 
     private Optional<Impairment> ownFault(String node, ServiceReport report) {
@@ -203,7 +202,7 @@ final class ImpairmentRule {
 
     /** Includes the connections that a full backlog drops or resets. */
     private static boolean isTimeout(Cause cause, ServiceReport target) {
-        return cause == Cause.HTTP_TIMEOUT || (cause == Cause.HTTP_ERROR && target.portWaitMillis() >= BACKLOG_MILLIS);
+        return cause == Cause.HTTP_TIMEOUT || (cause == Cause.HTTP_ERROR && target.hadBacklog());
     }
 
     private static Optional<Symptom> lastingFailure(

@@ -34,7 +34,7 @@ final class ProbeSeries {
     private final ClusterNode target;
     private final long[] delays = new long[SAMPLES];
     private CompletableFuture<Outcome> pending;
-    private @Nullable Symptom lastFailure;
+    private @Nullable Symptom slowFailure;
     private long sent;
     private long sentNanos;
     private int nextSample;
@@ -54,15 +54,16 @@ final class ProbeSeries {
      * @param expectedMillis the response time that distance or load explains
      */
     ProbeResult round(boolean isRunning, long expectedMillis) {
-        Symptom failure = lastFailure != null
-                ? lastFailure
+        Symptom failure = slowFailure != null
+                ? slowFailure
                 : new Symptom(Cause.HTTP_TIMEOUT, target.forward() + " does not respond");
         boolean includesHandshake = sent % PROBES_PER_CONNECTION == 1;
         boolean samplesFailure = isRunning && failedRounds < SAMPLES_PER_OUTAGE;
         if (pending.isDone()) {
             var outcome = pending.join();
             failure = outcome.failure();
-            lastFailure = failure;
+            // A failure that took several rounds is likely to be repeating, unlike a single reset.
+            slowFailure = outcome.millis() >= RETRY_MILLIS ? failure : null;
             if (failure == null && !includesHandshake) {
                 addSample(outcome.millis() - expectedMillis);
             } else if (failure != null && samplesFailure) {

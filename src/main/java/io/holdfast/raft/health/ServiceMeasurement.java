@@ -25,6 +25,11 @@ final class ServiceMeasurement {
 
     private static final long WARM_UP_MILLIS = 20_000;
 
+    private static final long BACKLOG_WAIT_MILLIS = 1_000;
+
+    /** Longer than other nodes keep reporting a dropped connection. */
+    private static final long BACKLOG_MEMORY_MILLIS = 10_000;
+
     /** A node whose report is older has missed a round of greetings, and may be paused. */
     static final long FRESH_MILLIS = 1_500;
 
@@ -40,6 +45,7 @@ final class ServiceMeasurement {
     private long fastestSyncMillis = -1;
     private long uptimeMillis;
     private long portWaitMillis;
+    private long backlogUntilMillis;
     private long stallMillis;
     private long cpuNanos = CpuBenchmark.processCpuNanos();
     private long sampledNanos = System.nanoTime();
@@ -57,6 +63,9 @@ final class ServiceMeasurement {
         uptimeMillis += stepMillis;
         sampleCpu(others);
         portWaitMillis = sensors.isPortWaiting().getAsBoolean() ? portWaitMillis + stepMillis : 0;
+        if (portWaitMillis >= BACKLOG_WAIT_MILLIS) {
+            backlogUntilMillis = uptimeMillis + BACKLOG_MEMORY_MILLIS;
+        }
         var waiting = groups.stream().flatMap(this::waitingPosition).toList();
         long waitedMillis = disk.stallMillis(waiting, stepMillis);
         stallMillis = groups.stream().anyMatch(group -> group.division() != null) ? waitedMillis : -1;
@@ -73,6 +82,7 @@ final class ServiceMeasurement {
                 threads,
                 sensors.probe().forwardsRequests(),
                 portWaitMillis,
+                uptimeMillis < backlogUntilMillis,
                 stallMillis,
                 disk.recentStallMillis(),
                 syncMillis,

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param isCold whether it has just started
  * @param isPaused whether most of its recent checks were late, because its process was not running
  * @param portWaitMillis for how long its connection to its own HTTP port has been waiting
+ * @param hadBacklog whether such a wait was long in the last seconds, so that its port may have dropped connections
  * @param stallMillis for how long one of its groups has been waiting for the disk; -1 if it has no replica
  * @param recentStallMillis the sum of such waits in the last 8 s
  * @param syncMillis the median of its recent log syncs; -1 if there were too few
@@ -23,6 +24,7 @@ public record ServiceReport(
         Threads threads,
         boolean forwardsRequests,
         long portWaitMillis,
+        boolean hadBacklog,
         long stallMillis,
         long recentStallMillis,
         long syncMillis,

@@ -39,6 +39,7 @@ class ImpairmentRuleTest {
         boolean isPaused;
         boolean forwards = true;
         long portWaitMillis;
+        boolean hadBacklog;
         long stallMillis;
         long recentStallMillis;
         long syncMillis = 2;
@@ -53,6 +54,7 @@ class ImpairmentRuleTest {
                     threads,
                     forwards,
                     portWaitMillis,
+                    hadBacklog,
                     stallMillis,
                     recentStallMillis,
                     syncMillis,
@@ -189,7 +191,7 @@ class ImpairmentRuleTest {
     void connectionsThatAFullBacklogDropsAreNoFailureOfABusyNode() {
         plant("n1", Cause.HTTP_ERROR, create(1));
         nodes.get("n1").load = Load.SATURATED;
-        nodes.get("n1").portWaitMillis = 1_000;
+        nodes.get("n1").hadBacklog = true;
 
         assertThat(judge("n1")).isEmpty();
     }
@@ -212,6 +214,17 @@ class ImpairmentRuleTest {
 
         plant("n1", effect, random);
         assertThat(judge("n1").get("n1").detail()).contains("10 % of a CPU core");
+    }
+
+    @Test
+    void starvedNodeThatCannotForwardIsUnreadyForItsLackOfCpuTime() {
+        plant("n2", Cause.FORWARDING, create(1));
+        nodes.get("n2").load = Load.STARVED;
+
+        var verdict = judge("n1").get("n2");
+
+        assertThat(verdict.detail()).contains("CPU");
+        assertThat(verdict.isUnready()).isTrue();
     }
 
     @Test

@@ -19,6 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.mockito.stubbing.Answer;
 
 class ProbeSeriesTest {
@@ -64,14 +66,23 @@ class ProbeSeriesTest {
         Eventually.until(TIMEOUT, "a delay", () -> series.round(true, 0).delayMillis(), millis -> millis >= 1_000);
     }
 
-    @Test
-    void failureIsReportedUntilTheNextProbeHasEnded() {
+    @ParameterizedTest
+    @CsvSource({"1000, HTTP_ERROR", "0, HTTP_TIMEOUT"})
+    void onlyASlowFailureIsReportedUntilTheNextProbeHasEnded(long millis, Symptom.Cause expected) {
         var failure = new Symptom(Symptom.Cause.HTTP_ERROR, "dropped");
         var calls = new AtomicInteger();
-        var series = seriesOf(_ -> calls.incrementAndGet() == 1 ? failure : response.join());
+        var series = seriesOf(_ -> {
+            if (calls.incrementAndGet() > 1) {
+                return response.join();
+            }
+            if (millis > 0) {
+                Thread.sleep(millis);
+            }
+            return failure;
+        });
         Eventually.until(TIMEOUT, "the failure", () -> series.round(true, 0).failure(), failure::equals);
 
-        assertThat(series.round(true, 0).failure()).isEqualTo(failure);
+        assertThat(series.round(true, 0).failure().cause()).isEqualTo(expected);
     }
 
     @Test

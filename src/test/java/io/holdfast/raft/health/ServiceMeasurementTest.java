@@ -17,8 +17,9 @@ import org.junit.jupiter.api.Test;
 class ServiceMeasurementTest {
 
     private final LocalGroup group = mock(RETURNS_DEEP_STUBS);
+    private boolean isPortWaiting;
     private final ServiceMeasurement measurement = new ServiceMeasurement(
-            new NodeHealth.Sensors(() -> false, mock(), mock(), new SyncTimer()), mock(), mock());
+            new NodeHealth.Sensors(() -> isPortWaiting, mock(), mock(), new SyncTimer()), mock(), mock());
     private final RaftLog log = group.division().getRaftLog();
 
     @BeforeEach
@@ -49,6 +50,22 @@ class ServiceMeasurementTest {
     @Test
     void nodeWithoutReplicasReportsNoMeasurement() {
         assertThat(stallAfterNineChecks(List.of())).isEqualTo(-1);
+    }
+
+    @Test
+    void backlogIsReportedForTenSecondsAfterTheWaitHasEnded() {
+        isPortWaiting = true;
+        assertThat(hadBacklogAfter(750)).isFalse();
+        assertThat(hadBacklogAfter(250)).isTrue();
+
+        isPortWaiting = false;
+        assertThat(hadBacklogAfter(9_750)).isTrue();
+        assertThat(hadBacklogAfter(250)).isFalse();
+    }
+
+    private boolean hadBacklogAfter(long millis) {
+        measurement.check(List.of(), List.of(), millis);
+        return measurement.report().hadBacklog();
     }
 
     private long stallAfterNineChecks(List<LocalGroup> groups) {
