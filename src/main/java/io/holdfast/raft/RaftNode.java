@@ -101,8 +101,7 @@ final class RaftNode {
                 codec,
                 peerClients,
                 clusterBootstrap,
-                new MembershipMaintenance.Node(
-                        this::identity, this::onRemoved, this::onRefused, this::declinesLeadership),
+                new MembershipMaintenance.Node(this::identity, this::onRemoved, this::onRefused, this::isUnreliable),
                 this::groups);
         this.health = new NodeHealth(setup.members(), peerClients.roundTrips(), clusterMembership, this::ratisServer);
         this.figures = new LocalNodeFigures(disk, this::views);
@@ -199,6 +198,10 @@ final class RaftNode {
 
     private boolean declinesLeadership() {
         return resigned || health.declinesLeadership();
+    }
+
+    private boolean isUnreliable() {
+        return resigned || health.isUnreliable();
     }
 
     private void noteChange() {

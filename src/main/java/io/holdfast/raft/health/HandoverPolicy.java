@@ -38,6 +38,7 @@ final class HandoverPolicy {
     private long declineUntilMillis = NEVER;
     private volatile boolean hasFailed;
     private volatile boolean declinesLeadership;
+    private volatile boolean isUnreliable;
 
     HandoverPolicy(String self) {
         this.self = self;
@@ -69,6 +70,7 @@ final class HandoverPolicy {
             declineUntilMillis = nowMillis + declineMillis;
         }
         declinesLeadership = own != null || nowMillis < declineUntilMillis;
+        isUnreliable = own != null || (declinesLeadership && isRecurrence);
         if (!isWanted) {
             retryMillis = RETRY_MILLIS_MIN;
             retryAtMillis = NEVER;
@@ -110,6 +112,11 @@ final class HandoverPolicy {
             }
         }
         slowNodes = slow;
+    }
+
+    /** Whether the node declines even to work around a blocked link, because its fault is present or has recurred. */
+    boolean isUnreliable() {
+        return isUnreliable;
     }
 
     boolean declinesLeadership() {

@@ -266,6 +266,11 @@ public final class NodeHealth {
         return handover.declinesLeadership();
     }
 
+    /** See {@link HandoverPolicy#isUnreliable}. */
+    public boolean isUnreliable() {
+        return handover.isUnreliable();
+    }
+
     /** See {@link RestartPolicy}. */
     public boolean isExitDue() {
         return isExitDue;

@@ -33,7 +33,7 @@ public final class MembershipMaintenance {
      *
      * @param onRemoved is run when the cluster has removed the node
      * @param onRefused receives the reason for which the node must exit
-     * @param declinesLeadership whether the node is stopping, or its disk or HTTP port has stalled recently
+     * @param declinesLeadership whether the node is stopping, is impaired, or was so repeatedly
      */
     public record Node(
             Supplier<Identity> identity,

@@ -36,7 +36,7 @@ final class LeaderReachability {
                         || (!view.links().declining().contains(peer.node())
                                 && !view.links().hasSuspectedLink(peer.node())
                                 && !group.lags(peer)
-                                && !timers.hasDeclined(peer.node(), view.nowMillis())))
+                                && !timers.awaitsRetry(peer.node(), view.nowMillis())))
                 .toList();
         // Only a node that the leader reaches can succeed it, so the leadership may have to pass through another one.
         boolean needsDetour = !isServing || best.stream().noneMatch(node -> links.reaches(leader, node));

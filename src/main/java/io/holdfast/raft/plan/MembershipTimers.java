@@ -50,6 +50,11 @@ public record MembershipTimers(
         return nowMillis < declinedUntil.getOrDefault(node, nowMillis);
     }
 
+    /** Whether the node is passed over after a failed transfer, and not merely because it has declined balancing. */
+    boolean awaitsRetry(String node, long nowMillis) {
+        return failedTransfers > 0 && hasDeclined(node, nowMillis);
+    }
+
     /** Discards the observations, because this node does not lead the group. */
     public MembershipTimers withoutLeadership() {
         return new MembershipTimers(Map.of(), declinedUntil, 0, null, balanceAtMillis);

@@ -46,6 +46,18 @@ class HandoverPolicyTest {
     }
 
     @Test
+    void recoveredNodeDeclinesOnlyBalancingUnlessItsFaultHasRecurred() {
+        for (boolean hasRecurred : List.of(false, true)) {
+            offers(verdict("n1", Cause.AUDIT), true, 2_000);
+            assertThat(policy.isUnreliable()).isTrue();
+
+            offers(Map.of(), false, 5_000);
+            assertThat(policy.declinesLeadership()).isTrue();
+            assertThat(policy.isUnreliable()).isEqualTo(hasRecurred);
+        }
+    }
+
+    @Test
     void followerDeclinesOnlyWhileItIsImpaired() {
         assertThat(offers(verdict("n1", Cause.SLOW_DISK), false, 5_000)).isZero();
         assertThat(policy.declinesLeadership()).isTrue();

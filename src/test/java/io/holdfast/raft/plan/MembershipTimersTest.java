@@ -34,4 +34,12 @@ class MembershipTimersTest {
         assertThat(timers.hasDeclined("n2", 89_999)).isTrue();
         assertThat(timers.hasDeclined("n2", 90_000)).isFalse();
     }
+
+    @Test
+    void onlyAFailedTransferDelaysTheWorkaroundOfABlockedLink() {
+        var timers = MembershipTimers.INITIAL;
+
+        assertThat(timers.afterBalancing("n2", true, 0).awaitsRetry("n2", 1)).isFalse();
+        assertThat(timers.afterFailedTransfer("n2", 0).awaitsRetry("n2", 1)).isTrue();
+    }
 }
