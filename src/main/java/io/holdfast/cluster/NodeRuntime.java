@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  *
  * @param clock the wall clock
  * @param heapBytes the memory budget, from which the limits of the state, the log and the requests derive
- * @param sockets creates an unconnected socket for a connection to a peer port
+ * @param sockets creates an unconnected socket for a connection to another node
  * @param exit ends the node with an exit code; it may or may not return
  */
 public record NodeRuntime(InstantSource clock, long heapBytes, Supplier<Socket> sockets, IntConsumer exit) {

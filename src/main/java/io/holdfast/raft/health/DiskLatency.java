@@ -6,7 +6,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /** Measures this node's disk from the progress of its groups, without touching it. Used by one thread. */
@@ -64,8 +63,9 @@ final class DiskLatency {
     }
 
     /** Returns the shortest sync time of the recent rounds that had syncs; -1 if there are too few. */
-    long fastestSyncMillis(OptionalLong ofRoundNanos, long nowMillis) {
-        ofRoundNanos.ifPresent(nanos -> fastest.addLast(new Sample(nowMillis, TimeUnit.NANOSECONDS.toMillis(nanos))));
+    long fastestSyncMillis(SyncTimer syncs, long nowMillis) {
+        syncs.takeFastestNanos()
+                .ifPresent(nanos -> fastest.addLast(new Sample(nowMillis, TimeUnit.NANOSECONDS.toMillis(nanos))));
         var sorted = trimAndSort(fastest, nowMillis);
         return sorted.length < SAMPLES_MAX ? -1 : sorted[0];
     }

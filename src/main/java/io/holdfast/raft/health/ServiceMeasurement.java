@@ -137,7 +137,7 @@ final class ServiceMeasurement {
         }
         var own = report();
         syncMillis = disk.syncMillis(sensors.syncs().totals(), nowMillis);
-        fastestSyncMillis = disk.fastestSyncMillis(sensors.syncs().takeFastestNanos(), nowMillis);
+        fastestSyncMillis = disk.fastestSyncMillis(sensors.syncs(), nowMillis);
         // A series outlasts missing reports, which are frequent while packets are lost.
         series.keySet().retainAll(directory.others());
         var nextResults = new ArrayList<ProbeResult>();

@@ -22,6 +22,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.security.cert.CertificateExpiredException;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.StringUtils;
@@ -43,13 +44,16 @@ public final class ForwardingProbe implements NodeProbe, AutoCloseable {
     private final @Nullable ForwardSignature signature;
     private final boolean forwardsRequests;
     private final String contextPath;
+    private final Supplier<Socket> sockets;
 
-    public ForwardingProbe(EdgeProperties properties, Forwarder.Identity identity, String contextPath) {
+    public ForwardingProbe(
+            EdgeProperties properties, Forwarder.Identity identity, String contextPath, Supplier<Socket> sockets) {
         // The client's own thread handles the small responses, which saves several wake-ups for each probe.
         this.client = Forwarder.newClient(properties, identity, Runnable::run);
         this.signature = identity.signature();
         this.forwardsRequests = signature != null || properties.routing() == EdgeProperties.Mode.FORWARD;
         this.contextPath = contextPath;
+        this.sockets = sockets;
     }
 
     @Override
@@ -83,10 +87,10 @@ public final class ForwardingProbe implements NodeProbe, AutoCloseable {
     }
 
     /** The kernels establish a connection however busy the processes are, so this tells a firewall from load. */
-    private static boolean dropsConnections(URI url) {
+    private boolean dropsConnections(URI url) {
         int defaultPort = url.getScheme().equalsIgnoreCase("https") ? 443 : 80;
         int port = url.getPort() < 0 ? defaultPort : url.getPort();
-        try (var socket = new Socket()) {
+        try (var socket = sockets.get()) {
             socket.connect(new InetSocketAddress(PeerNames.of(url.getHost())[0], port), CONNECT_MILLIS);
             return false;
         } catch (IOException e) {

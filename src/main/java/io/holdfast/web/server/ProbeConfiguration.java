@@ -1,6 +1,7 @@
 package io.holdfast.web.server;
 
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.web.routing.EdgeProperties;
 import io.holdfast.web.routing.Forwarder;
 import io.holdfast.web.routing.ForwardingProbe;
@@ -16,11 +17,13 @@ import org.springframework.context.annotation.Configuration;
 class ProbeConfiguration {
 
     @Bean
-    ForwardingProbe forwardingProbe(EdgeProperties properties, Forwarder.Identity identity, ServerProperties server) {
+    ForwardingProbe forwardingProbe(
+            EdgeProperties properties, Forwarder.Identity identity, ServerProperties server, NodeRuntime runtime) {
         return new ForwardingProbe(
                 properties,
                 identity,
-                Objects.requireNonNullElse(server.getServlet().getContextPath(), ""));
+                Objects.requireNonNullElse(server.getServlet().getContextPath(), ""),
+                runtime.sockets());
     }
 
     @Bean

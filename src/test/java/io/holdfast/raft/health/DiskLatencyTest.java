@@ -72,7 +72,7 @@ class DiskLatencyTest {
                 syncs.record(TimeUnit.MILLISECONDS.toNanos(millis));
             }
             nowMillis += 1_000;
-            result = disk.fastestSyncMillis(syncs.takeFastestNanos(), nowMillis);
+            result = disk.fastestSyncMillis(syncs, nowMillis);
         }
         return result;
     }

@@ -31,7 +31,7 @@ class ForwardingProbeTest {
         try (var server = new ServerSocket(0, backlog, loopback);
                 var _ = new Socket(loopback, server.getLocalPort());
                 var _ = new Socket(loopback, server.getLocalPort());
-                var probe = new ForwardingProbe(properties, new Forwarder.Identity(null, null), "")) {
+                var probe = new ForwardingProbe(properties, new Forwarder.Identity(null, null), "", Socket::new)) {
             var url = URI.create("https://127.0.0.1:" + server.getLocalPort());
 
             var symptom = probe.send(new ClusterNode("n2", "n2", "", url), false);
