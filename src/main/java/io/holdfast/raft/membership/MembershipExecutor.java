@@ -169,9 +169,12 @@ final class MembershipExecutor {
         long now = operations.view().nowMillis();
         var peer = Objects.requireNonNull(transfer.peer());
         var outcome = operations.transfer(group.number, transfer);
-        group.timers.updateAndGet(timers -> outcome == LeadershipTransfer.Outcome.FAILED
-                ? timers.afterFailedTransfer(peer, now)
-                : timers.afterBalancing(peer, outcome == LeadershipTransfer.Outcome.DECLINED, now));
+        group.timers.updateAndGet(timers -> switch (outcome) {
+            case TRANSFERRED -> timers.afterTransfer(peer, now);
+            case FAILED -> timers.afterFailedTransfer(peer, now);
+            case DECLINED -> timers.afterSkippedTransfer(peer, true, now);
+            case NO_SUCCESSOR, BUSY -> timers.afterSkippedTransfer(peer, false, now);
+        });
     }
 
     private void warnOfRetainedVoters(List<String> nodes) {

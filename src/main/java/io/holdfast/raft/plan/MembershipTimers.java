@@ -10,22 +10,26 @@ import org.jspecify.annotations.Nullable;
  *
  * @param failedSince when this leader first found each node without a vote unreachable, by peer
  * @param declinedUntil until when each node that declined the leadership is passed over
- * @param failedTransfers how many transfers have failed since this node began to lead
+ * @param backoffs by node, for those to which the last transfer has failed
  * @param candidate the peer that should lead instead and is ready; null if there is none
  * @param balanceAtMillis the earliest time for the transfer to the candidate
  */
 public record MembershipTimers(
         Map<String, Long> failedSince,
         Map<String, Long> declinedUntil,
-        int failedTransfers,
+        Map<String, Backoff> backoffs,
         @Nullable String candidate,
         long balanceAtMillis) {
 
-    public static final MembershipTimers INITIAL = new MembershipTimers(Map.of(), Map.of(), 0, null, Long.MIN_VALUE);
+    public static final MembershipTimers INITIAL =
+            new MembershipTimers(Map.of(), Map.of(), Map.of(), null, Long.MIN_VALUE);
 
     private static final long STEADY_MILLIS = 5_000;
     private static final long COOLDOWN_MILLIS = 10_000;
     private static final long DECLINED_MILLIS = 30_000;
+
+    /** The number of consecutive failures, and the earliest time of the next attempt. */
+    public record Backoff(int failures, long retryAtMillis) {}
 
     /** Starts the timers of conditions that have begun, and discards those of conditions that have ended. */
     public MembershipTimers observe(MembershipView view, LedGroup group) {
@@ -36,44 +40,62 @@ public record MembershipTimers(
                 failed.put(row.peer(), failedSince.getOrDefault(row.peer(), now));
             }
         }
-        var next = LeaderBalancer.candidate(view, group, node -> hasDeclined(node, now));
+        var ofMembers = new HashMap<>(backoffs);
+        ofMembers.keySet().retainAll(group.nodes());
+        var next = LeaderBalancer.candidate(view, group, node -> isPassedOver(node, now));
         boolean isNew = next != null && !next.equals(candidate);
         return new MembershipTimers(
                 Map.copyOf(failed),
                 declinedUntil,
-                failedTransfers,
+                Map.copyOf(ofMembers),
                 next,
                 isNew ? Math.max(balanceAtMillis, now + STEADY_MILLIS) : balanceAtMillis);
     }
 
-    boolean hasDeclined(String node, long nowMillis) {
-        return nowMillis < declinedUntil.getOrDefault(node, nowMillis);
+    boolean isPassedOver(String node, long nowMillis) {
+        return nowMillis < declinedUntil.getOrDefault(node, nowMillis) || awaitsRetry(node, nowMillis);
     }
 
     /** Whether the node is passed over after a failed transfer, and not merely because it has declined balancing. */
     boolean awaitsRetry(String node, long nowMillis) {
-        return failedTransfers > 0 && hasDeclined(node, nowMillis);
+        var backoff = backoffs.get(node);
+        return backoff != null && nowMillis < backoff.retryAtMillis();
     }
 
-    /** Discards the observations, because this node does not lead the group. */
+    /** Discards the observations. The backoffs remain, because a failed transfer may itself have ended the term. */
     public MembershipTimers withoutLeadership() {
-        return new MembershipTimers(Map.of(), declinedUntil, 0, null, balanceAtMillis);
+        return new MembershipTimers(Map.of(), declinedUntil, backoffs, null, balanceAtMillis);
     }
 
-    /** Records an attempt to transfer the leadership to a preferred or better connected peer. */
-    public MembershipTimers afterBalancing(String peer, boolean hasDeclined, long nowMillis) {
-        return passOver(peer, hasDeclined ? DECLINED_MILLIS : 0, failedTransfers, nowMillis);
+    /** Records a transfer of the leadership to a preferred or better connected peer. */
+    public MembershipTimers afterTransfer(String peer, long nowMillis) {
+        var remaining = new HashMap<>(backoffs);
+        remaining.remove(PeerDirectory.nodeOf(peer));
+        return afterAttempt(declinedUntil, remaining, nowMillis);
     }
 
-    /** Records such an attempt that has failed. Each one pauses the group, so the delay before the next doubles. */
+    /** Records such a transfer that has failed. Each one pauses the group, so the delay before the next doubles. */
     public MembershipTimers afterFailedTransfer(String peer, long nowMillis) {
-        return passOver(peer, DECLINED_MILLIS << failedTransfers, failedTransfers + 1, nowMillis);
+        var extended = new HashMap<>(backoffs);
+        extended.compute(PeerDirectory.nodeOf(peer), (_, last) -> {
+            int failures = last == null ? 0 : last.failures();
+            return new Backoff(failures + 1, nowMillis + (DECLINED_MILLIS << failures));
+        });
+        return afterAttempt(declinedUntil, extended, nowMillis);
     }
 
-    private MembershipTimers passOver(String peer, long millis, int failures, long nowMillis) {
+    /** Records such a transfer that was not started. */
+    public MembershipTimers afterSkippedTransfer(String peer, boolean hasDeclined, long nowMillis) {
         var declined = new HashMap<>(declinedUntil);
-        declined.merge(PeerDirectory.nodeOf(peer), nowMillis + millis, Math::max);
         declined.values().removeIf(until -> until <= nowMillis);
-        return new MembershipTimers(failedSince, Map.copyOf(declined), failures, null, nowMillis + COOLDOWN_MILLIS);
+        if (hasDeclined) {
+            declined.put(PeerDirectory.nodeOf(peer), nowMillis + DECLINED_MILLIS);
+        }
+        return afterAttempt(declined, backoffs, nowMillis);
+    }
+
+    private MembershipTimers afterAttempt(Map<String, Long> declined, Map<String, Backoff> failed, long nowMillis) {
+        return new MembershipTimers(
+                failedSince, Map.copyOf(declined), Map.copyOf(failed), null, nowMillis + COOLDOWN_MILLIS);
     }
 }

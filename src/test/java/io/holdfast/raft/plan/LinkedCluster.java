@@ -97,9 +97,7 @@ final class LinkedCluster {
             boolean succeeds = reaches(leader, peer) && canLead(peer);
             timers.put(
                     key,
-                    succeeds
-                            ? observed.afterBalancing(peer, false, nowMillis)
-                            : observed.afterFailedTransfer(peer, nowMillis));
+                    succeeds ? observed.afterTransfer(peer, nowMillis) : observed.afterFailedTransfer(peer, nowMillis));
             leaders.put(group, succeeds ? peer : leader);
             transfers++;
         }
