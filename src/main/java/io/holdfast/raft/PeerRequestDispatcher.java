@@ -51,7 +51,7 @@ final class PeerRequestDispatcher {
             String cluster,
             int dataGroups,
             Supplier<Identity> identity,
-            BooleanSupplier leaving,
+            BooleanSupplier withholdsConsent,
             NodeRegistry nodeRegistry,
             Registrar registrar,
             FounderGuard founderGuard,
@@ -209,7 +209,7 @@ final class PeerRequestDispatcher {
      * an impairment.
      */
     private PeerResponse readinessToLead(LocalGroup group) {
-        if (self.leaving().getAsBoolean()
+        if (self.withholdsConsent().getAsBoolean()
                 || self.nodeRegistry().isLeaving(peerDirectory.self().node())) {
             return new PeerResponse.Declined("this node is stopping, or was impaired recently");
         }

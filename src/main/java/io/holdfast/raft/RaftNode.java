@@ -101,7 +101,8 @@ final class RaftNode {
                 codec,
                 peerClients,
                 clusterBootstrap,
-                new MembershipMaintenance.Node(this::identity, this::onRemoved, this::onRefused, this::isUnreliable),
+                new MembershipMaintenance.Node(
+                        this::identity, this::onRemoved, this::onRefused, this::declinesLeadership),
                 this::groups);
         this.health = new NodeHealth(setup.members(), peerClients.roundTrips(), clusterMembership, this::ratisServer);
         this.figures = new LocalNodeFigures(disk, this::views);
@@ -128,7 +129,7 @@ final class RaftNode {
                 setup.cluster().name(),
                 dataGroups,
                 this::identity,
-                this::declinesLeadership,
+                this::withholdsConsent,
                 clusterMembership.nodeRegistry(),
                 clusterMembership.registrar(),
                 clusterMembership.founderGuard(),
@@ -196,12 +197,12 @@ final class RaftNode {
         participation.refuse(reason);
     }
 
-    private boolean declinesLeadership() {
-        return resigned || health.declinesLeadership();
+    private boolean withholdsConsent() {
+        return resigned || health.withholdsConsent();
     }
 
-    private boolean isUnreliable() {
-        return resigned || health.isUnreliable();
+    private boolean declinesLeadership() {
+        return resigned || health.declinesLeadership();
     }
 
     private void noteChange() {

@@ -4,7 +4,6 @@ import io.holdfast.cluster.Symptom.Cause;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Decides when an impaired node offers its leadership, and for how long it declines to lead again. A new leader renews
@@ -20,16 +19,9 @@ final class HandoverPolicy {
     /** A handover is recent until this long after the node has stopped declining leadership. */
     private static final long RECURRENCE_MILLIS = 600_000;
 
-    /** Late or missing responses this soon after taking a group from a node that had them have probably come with its load. */
-    private static final long INHERITANCE_MILLIS = 30_000;
-
     private final String self;
+    private final OverloadHistory overload;
     private final Set<Cause> recentCauses = EnumSet.noneOf(Cause.class);
-    private Set<String> slowNodes = Set.of();
-    private long otherSlowMillis = NEVER;
-    private int ledGroups;
-    private long gainedMillis = NEVER;
-    private boolean isSlownessInherited;
     private boolean wasWanted;
     private boolean isRecurrence;
     private long retryMillis = RETRY_MILLIS_MIN;
@@ -37,22 +29,19 @@ final class HandoverPolicy {
     private long declineMillis;
     private long declineUntilMillis = NEVER;
     private volatile boolean hasFailed;
+    private volatile boolean withholdsConsent;
     private volatile boolean declinesLeadership;
-    private volatile boolean isUnreliable;
 
     HandoverPolicy(String self) {
         this.self = self;
+        this.overload = new OverloadHistory(self);
     }
 
     /** Returns whether to offer the groups that this node leads now. Called by one thread, with a monotonic time. */
     boolean tick(Map<String, Impairment> verdicts, int groups, long nowMillis) {
-        if (groups > ledGroups) {
-            gainedMillis = nowMillis;
-        }
-        ledGroups = groups;
-        observeSlowness(verdicts, nowMillis);
+        overload.record(verdicts, groups, nowMillis);
         var own = verdicts.get(self);
-        boolean isWanted = own != null && groups > 0 && !(own.resemblesOverload() && isSlownessInherited);
+        boolean isWanted = own != null && groups > 0 && !(own.resemblesOverload() && overload.isInherited());
         boolean isDeclining = nowMillis < declineUntilMillis;
         boolean followsHandover = nowMillis - declineUntilMillis < RECURRENCE_MILLIS;
         if (!followsHandover) {
@@ -69,8 +58,8 @@ final class HandoverPolicy {
         if (isWanted || (own != null && isDeclining)) {
             declineUntilMillis = nowMillis + declineMillis;
         }
-        declinesLeadership = own != null || nowMillis < declineUntilMillis;
-        isUnreliable = own != null || (declinesLeadership && isRecurrence);
+        withholdsConsent = own != null || nowMillis < declineUntilMillis;
+        declinesLeadership = own != null || (withholdsConsent && isRecurrence);
         if (!isWanted) {
             retryMillis = RETRY_MILLIS_MIN;
             retryAtMillis = NEVER;
@@ -96,30 +85,13 @@ final class HandoverPolicy {
         hasFailed = true;
     }
 
-    private void observeSlowness(Map<String, Impairment> verdicts, long nowMillis) {
-        var slow = verdicts.entrySet().stream()
-                .filter(verdict -> verdict.getValue().resemblesOverload())
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
-        for (var node : slow) {
-            if (slowNodes.contains(node)) {
-                continue;
-            }
-            if (node.equals(self)) {
-                isSlownessInherited = nowMillis - Math.min(otherSlowMillis, gainedMillis) < INHERITANCE_MILLIS;
-            } else {
-                otherSlowMillis = nowMillis;
-            }
-        }
-        slowNodes = slow;
-    }
-
     /** Whether the node declines even to work around a blocked link, because its fault is present or has recurred. */
-    boolean isUnreliable() {
-        return isUnreliable;
-    }
-
     boolean declinesLeadership() {
         return declinesLeadership;
+    }
+
+    /** Whether the node refuses the transfers that need its consent, because it is impaired or was recently. */
+    boolean withholdsConsent() {
+        return withholdsConsent;
     }
 }

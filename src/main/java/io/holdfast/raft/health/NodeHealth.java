@@ -261,14 +261,14 @@ public final class NodeHealth {
         return 2 * ahead > here.getRaftConf().getCurrentPeers().size();
     }
 
-    /** Whether this node is impaired or was recently, so that optional transfers should go to other nodes. */
-    public boolean declinesLeadership() {
-        return handover.declinesLeadership();
+    /** See {@link HandoverPolicy#withholdsConsent}. */
+    public boolean withholdsConsent() {
+        return handover.withholdsConsent();
     }
 
-    /** See {@link HandoverPolicy#isUnreliable}. */
-    public boolean isUnreliable() {
-        return handover.isUnreliable();
+    /** See {@link HandoverPolicy#declinesLeadership}. */
+    public boolean declinesLeadership() {
+        return handover.declinesLeadership();
     }
 
     /** See {@link RestartPolicy}. */

@@ -49,21 +49,21 @@ class HandoverPolicyTest {
     void recoveredNodeDeclinesOnlyBalancingUnlessItsFaultHasRecurred() {
         for (boolean hasRecurred : List.of(false, true)) {
             offers(verdict("n1", Cause.AUDIT), true, 2_000);
-            assertThat(policy.isUnreliable()).isTrue();
+            assertThat(policy.declinesLeadership()).isTrue();
 
             offers(Map.of(), false, 5_000);
-            assertThat(policy.declinesLeadership()).isTrue();
-            assertThat(policy.isUnreliable()).isEqualTo(hasRecurred);
+            assertThat(policy.withholdsConsent()).isTrue();
+            assertThat(policy.declinesLeadership()).isEqualTo(hasRecurred);
         }
     }
 
     @Test
     void followerDeclinesOnlyWhileItIsImpaired() {
         assertThat(offers(verdict("n1", Cause.SLOW_DISK), false, 5_000)).isZero();
-        assertThat(policy.declinesLeadership()).isTrue();
+        assertThat(policy.withholdsConsent()).isTrue();
 
         offers(Map.of(), false, TICK_MILLIS);
-        assertThat(policy.declinesLeadership()).isFalse();
+        assertThat(policy.withholdsConsent()).isFalse();
     }
 
     @Test
@@ -105,7 +105,7 @@ class HandoverPolicyTest {
     private long declinedMillis() {
         offers(verdict("n1", Cause.HTTP_BLOCKED), true, 5_000);
         long start = nowMillis;
-        while (policy.declinesLeadership()) {
+        while (policy.withholdsConsent()) {
             offers(Map.of(), false, TICK_MILLIS);
         }
         return nowMillis - start;
