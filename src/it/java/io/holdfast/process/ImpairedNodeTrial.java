@@ -136,6 +136,19 @@ class ImpairedNodeTrial extends ImpairedNodeContract {
     void linkThatDropsLargePacketsIsAvoided() {
         dropBetween(leader, follower, "meta length > 300");
 
+        awaitBlockedLink();
+    }
+
+    @Test
+    void linkThatDropsOnlyFullPacketsIsFoundWithoutLargeRequests() {
+        dropBetween(leader, follower, "meta length > 1400");
+        cluster.stop(follower);
+        cluster.start(follower);
+
+        awaitBlockedLink();
+    }
+
+    private void awaitBlockedLink() {
         awaitUnderTraffic(
                 cluster.namesWithout(leader).getLast(),
                 report -> !report.findings(FindingCode.LINK_BLOCKED).isEmpty());

@@ -68,7 +68,7 @@ public final class ClusterFindings {
                     FindingCode.LINK_BLOCKED,
                     FindingSubject.node(name),
                     "%s cannot connect to %s, although these nodes are running.".formatted(name, listed(targets)),
-                    "Allow connections from %s to %s. If no firewall blocks them, check DNS, the certificates and the node's CPU."
+                    "Allow connections from %s to %s. If no firewall blocks them, check DNS, the certificates, the node's CPU, and the network: its MTU, packet loss and connection resets."
                             .formatted(name, targets.size() == 1 ? "that address" : "these addresses")));
         }
     }

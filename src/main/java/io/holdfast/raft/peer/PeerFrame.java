@@ -22,6 +22,13 @@ public record PeerFrame(long call, long cluster, byte[] bytes) {
 
     private static final int HEAD_BYTES = 2 * Long.BYTES + Integer.BYTES;
 
+    /**
+     * The first frame of each stream. It fills a jumbo packet, so that a link which drops large packets answers no pings.
+     * No request has this number or type, so every release sends an empty response, which is discarded.
+     */
+    static final PeerFrame PADDING =
+            new PeerFrame(0, 0, ByteBuffer.allocate(9_000).put((byte) -1).array());
+
     /** Whether a message has room for a frame with these bytes. */
     static boolean fits(byte[] bytes) {
         return bytes.length <= PeerChannel.MESSAGE_BYTES_MAX - HEAD_BYTES;

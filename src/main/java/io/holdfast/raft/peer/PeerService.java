@@ -100,7 +100,8 @@ public final class PeerService {
      * and keepalive waits for a term request, and even an idle node receives the other kinds every second.
      */
     private static boolean isAnsweredAtOnce(@Nullable PeerRequest request) {
-        return request instanceof PeerRequest.TermOf
+        return request == null
+                || request instanceof PeerRequest.TermOf
                 || request instanceof PeerRequest.Heartbeat
                 || request instanceof PeerRequest.Ping
                 || request instanceof PeerRequest.AskCapacity;

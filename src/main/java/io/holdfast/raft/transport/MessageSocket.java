@@ -34,6 +34,9 @@ final class MessageSocket implements DeliveryProgress {
     /** After this much silence, an empty frame is sent as a ping. */
     static final int PING_MILLIS = 2_000;
 
+    /** Further pings would keep a caller waiting on a connection that works only towards it. */
+    private static final int UNANSWERED_PINGS_MAX = 2;
+
     /** With this many bytes queued, the socket is not {@link #isReady ready} for more. */
     static final int QUEUED_BYTES = 64 * 1_024;
 
@@ -49,7 +52,7 @@ final class MessageSocket implements DeliveryProgress {
     private final Socket socket;
     private final DataInputStream in;
     private final OutputStream out;
-    private final int pingsMax;
+    private final int silencesMax;
     private final int bufferedBytesMax;
     private final Runnable onReady;
 
@@ -70,7 +73,7 @@ final class MessageSocket implements DeliveryProgress {
         this.socket = connection.socket();
         this.in = new DataInputStream(new BufferedInputStream(new PingingInput(connection.in())));
         this.out = connection.out();
-        this.pingsMax = silentMillis / PING_MILLIS;
+        this.silencesMax = silentMillis / PING_MILLIS;
         // Use half of the buffer, because the kernel also counts its own overhead.
         this.bufferedBytesMax = Math.min(QUEUED_BYTES, socket.getSendBufferSize() / 2);
         this.onReady = onReady;
@@ -224,10 +227,12 @@ final class MessageSocket implements DeliveryProgress {
                     }
                     return count;
                 } catch (SocketTimeoutException e) {
-                    if (silences >= pingsMax) {
+                    if (silences >= silencesMax) {
                         throw e;
                     }
-                    enqueue(frame(EMPTY));
+                    if (silences <= UNANSWERED_PINGS_MAX) {
+                        enqueue(frame(EMPTY));
+                    }
                 }
             }
         }

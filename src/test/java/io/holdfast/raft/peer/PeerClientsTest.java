@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.Payload;
 import io.holdfast.lock.LockPrimitive;
+import io.holdfast.testing.BlackHoleSocket;
 import io.holdfast.testing.Ports;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import org.apache.ratis.protocol.RaftPeer;
 import org.assertj.core.api.ThrowableAssertAlternative;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -130,6 +132,17 @@ class PeerClientsTest {
         gate.countDown();
         assertThat(ask("coordination")).succeedsWithin(SOON);
         back.stop();
+    }
+
+    @Test
+    void aNodeBehindAPathThatDropsLargePacketsAnswersNoPing() throws IOException {
+        var back = serve();
+        var tls = PeerTls.NONE.over(BlackHoleSocket::new);
+        try (var clients = new PeerClients(messages, tls, () -> 0, RaftPeer::getAddress)) {
+            whyFailed(clients.ping(address, new PeerRequest.Ping(), 1_000), SOON);
+        } finally {
+            back.stop();
+        }
     }
 
     @Test

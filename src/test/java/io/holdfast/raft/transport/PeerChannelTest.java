@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.holdfast.testing.Authority;
+import io.holdfast.testing.BlackHoleSocket;
 import io.holdfast.testing.Ports;
 import io.holdfast.testing.Slow;
 import io.holdfast.tls.NodeCertificates;
@@ -302,6 +303,18 @@ class PeerChannelTest {
         assertThat(Duration.ofNanos(System.nanoTime() - began))
                 .isGreaterThan(Duration.ofMillis(PeerChannel.SILENT_MILLIS - MessageSocket.PING_MILLIS));
         idle.assertEcho();
+    }
+
+    /** The node receives nothing more, but its pings still arrive. */
+    @Test
+    void aCallWhoseOwnMessagesAreLostTimesOut() throws Exception {
+        serve(false);
+        var call = new Call(new PeerChannel(address, BlackHoleSocket::new, null).newCall(ECHO, CallOptions.DEFAULT));
+        call.assertEcho();
+
+        call.call.sendMessage(new byte[BlackHoleSocket.PACKET_BYTES_MAX]);
+
+        assertThat(call.end).succeedsWithin(TIMEOUT).isEqualTo(Status.Code.UNAVAILABLE);
     }
 
     @Test
