@@ -68,8 +68,9 @@ public final class ForwardingProbe implements NodeProbe, AutoCloseable {
         }
         try {
             Forwarder.renewAddress(node);
-            var response = client.send(request.build(), HttpResponse.BodyHandlers.discarding());
-
+            // The timeout covers only the headers, so a body is not awaited. The expected response has none.
+            var response = client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+            response.body().close();
             return judge(node, response);
         } catch (HttpTimeoutException _) {
             return dropsConnections(node.forward())

@@ -1,15 +1,20 @@
 package io.holdfast.web.routing;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.ClusterNode;
+import io.holdfast.cluster.Symptom;
 import io.holdfast.cluster.Symptom.Cause;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,14 +29,11 @@ class ForwardingProbeTest {
     @CsvSource({"50, HTTP_TIMEOUT", "1, HTTP_ERROR"})
     @EnabledOnOs(OS.LINUX)
     void droppedConnectionsAreToldFromASlowServer(int backlog, Cause expected) throws IOException {
-        var properties = new Binder(
-                        new MapConfigurationPropertySource(Map.of("holdfast.forward.connect-timeout", "100ms")))
-                .bindOrCreate("holdfast", EdgeProperties.class);
         var loopback = InetAddress.ofLiteral("127.0.0.1");
         try (var server = new ServerSocket(0, backlog, loopback);
                 var _ = new Socket(loopback, server.getLocalPort());
                 var _ = new Socket(loopback, server.getLocalPort());
-                var probe = new ForwardingProbe(properties, new Forwarder.Identity(null, null), "", Socket::new)) {
+                var probe = probe("100ms")) {
             var url = URI.create("https://127.0.0.1:" + server.getLocalPort());
 
             var symptom = probe.send(new ClusterNode("n2", "n2", "", url), false);
@@ -39,5 +41,30 @@ class ForwardingProbeTest {
             assertThat(symptom.cause()).isEqualTo(expected);
             assertThat(symptom.detail()).startsWith(url + " does not respond");
         }
+    }
+
+    @Test
+    void responseWhoseBodyNeverArrivesIsAFailure() throws IOException {
+        try (var server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
+                var probe = probe("5s")) {
+            var node = new ClusterNode("n2", "n2", "", URI.create("http://127.0.0.1:" + server.getLocalPort()));
+            var symptom = CompletableFuture.supplyAsync(() -> probe.send(node, false), Thread::startVirtualThread);
+
+            try (var connection = server.accept()) {
+                assertThat(connection.getInputStream().read()).isPositive();
+                connection.getOutputStream().write("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\n".getBytes(US_ASCII));
+
+                assertThat(symptom)
+                        .succeedsWithin(Duration.ofSeconds(20))
+                        .extracting(Symptom::cause)
+                        .isEqualTo(Cause.HTTP_ERROR);
+            }
+        }
+    }
+
+    private static ForwardingProbe probe(String connectTimeout) {
+        var settings = new MapConfigurationPropertySource(Map.of("holdfast.forward.connect-timeout", connectTimeout));
+        var properties = new Binder(settings).bindOrCreate("holdfast", EdgeProperties.class);
+        return new ForwardingProbe(properties, new Forwarder.Identity(null, null), "", Socket::new);
     }
 }
