@@ -19,6 +19,10 @@ check_node() { # display name, URL, remedy for a wrong URL, "true" if clients ne
   esac
   case $code$output in
     60*'has expired'*) check_failed "the certificate of $1 has expired: $RENEW"; return 1 ;;
+    60*'not yet valid'*)
+      check_failed "the certificate of $1 is not yet valid: correct the clock of this machine, or that of the issuer and $RENEW"
+      return 1
+      ;;
     51*'subject name'* | 60*'subject name'*)
       check_failed "the certificate of $1 is for another host name: $fix, or $RENEW"
       return 1

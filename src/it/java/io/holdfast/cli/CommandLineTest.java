@@ -420,6 +420,7 @@ class CommandLineTest {
     @CsvSource({
         "certificate problem: unable to get local issuer certificate, specify its CA",
         "certificate problem: certificate has expired, has expired: create a new one",
+        "certificate problem: certificate is not yet valid, is not yet valid: correct the clock",
         "no alternative certificate subject name matches target host name, is for another host name"
     })
     void doctorNamesWhyACertificateIsRejected(String error, String expected) throws IOException {

@@ -60,7 +60,7 @@ record Impairment(Cause cause, String detail, boolean isUnready) {
             case HTTP_TIMEOUT ->
                 "Allow connections to that URL in the firewall, or correct it in the node's holdfast.cluster.members and restart the node. Otherwise check its DNS entry, its certificate and server.tomcat.max-connections.";
             case CERTIFICATE ->
-                "Issue a new one and replace the node's files. Without reload-on-update, restart the node.";
+                "Issue a new one on a machine whose clock is correct, and replace the node's files. Without reload-on-update, restart the node.";
             case CLOCK -> "Correct its clock. The node then recovers by itself.";
             case SECRET ->
                 "Restart it with the holdfast.security.cluster-secret of the other nodes. During a change of the secret, restart the remaining nodes instead.";

@@ -220,7 +220,8 @@ final class ImpairmentRule {
         return usual.getCount() >= 2 && isSlow(ownMillis, usual.getMax())
                 ? impaired(
                         Cause.SLOW_DISK,
-                        "a sync takes %d ms, and at most %d ms on the other nodes".formatted(ownMillis, usual.getMax()),
+                        "a sync takes %d ms, and less than %d ms on the other nodes"
+                                .formatted(ownMillis, usual.getMax() + 1),
                         false)
                 : Optional.empty();
     }

@@ -21,6 +21,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +78,9 @@ public final class ForwardingProbe implements NodeProbe, AutoCloseable {
                     ? new Symptom(Cause.HTTP_ERROR, base + " does not respond to connection attempts")
                     : new Symptom(Cause.HTTP_TIMEOUT, base + " does not respond");
         } catch (IOException e) {
-            boolean isInvalid = NestedExceptionUtils.getMostSpecificCause(e) instanceof CertificateExpiredException;
+            var cause = NestedExceptionUtils.getMostSpecificCause(e);
+            boolean isInvalid =
+                    cause instanceof CertificateExpiredException || cause instanceof CertificateNotYetValidException;
             return new Symptom(
                     isInvalid ? Cause.CERTIFICATE : Cause.HTTP_ERROR,
                     "at " + base + ", " + ConnectionErrors.describe(e));
