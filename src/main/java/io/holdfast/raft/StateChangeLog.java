@@ -17,12 +17,15 @@ final class StateChangeLog {
 
     private static final Logger LOG = LoggerFactory.getLogger("io.holdfast.story");
 
+    private record Leadership(String node, long term) {}
+
     private final String name;
     private final Supplier<RaftGroupView> group;
     private final AtomicLong leaderChanges = new AtomicLong();
     private RaftRole role = RaftRole.STARTING;
     private long term;
     private @Nullable String leader;
+    private @Nullable Leadership counted;
 
     StateChangeLog(String name, Supplier<RaftGroupView> group) {
         this.name = name;
@@ -67,7 +70,12 @@ final class StateChangeLog {
         if (known == null) {
             LOG.warn("leader=none group={} term={} index={}", now.group(), now.term(), now.commitIndex());
         } else {
-            leaderChanges.incrementAndGet();
+            // A node that merely regains contact finds the same leader in the same term.
+            var leadership = new Leadership(known, now.term());
+            if (!leadership.equals(counted)) {
+                counted = leadership;
+                leaderChanges.incrementAndGet();
+            }
             LOG.info("leader={} group={} term={} index={}", known, now.group(), now.term(), now.commitIndex());
         }
     }

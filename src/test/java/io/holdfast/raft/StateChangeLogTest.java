@@ -1,0 +1,35 @@
+package io.holdfast.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.cluster.ClusterNode;
+import io.holdfast.cluster.RaftGroupView;
+import java.net.URI;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class StateChangeLogTest {
+
+    private RaftGroupView view = RaftGroupView.starting("data-0");
+    private final StateChangeLog log = new StateChangeLog("data-0", () -> view);
+
+    @Test
+    void regainedContactIsNoLeaderChangeButAnElectionIs() {
+        observe(1, "n1");
+        observe(1, null);
+        observe(1, "n1");
+        assertThat(log.leaderChanges()).isOne();
+
+        observe(1, null);
+        observe(2, "n1");
+        observe(3, "n2");
+        assertThat(log.leaderChanges()).isEqualTo(3);
+    }
+
+    private void observe(long term, @Nullable String leader) {
+        var node = leader == null ? null : new ClusterNode(leader, leader, "", URI.create("http://" + leader));
+        view = RaftGroupView.absent("data-0", term, node, List.of());
+        log.tick();
+    }
+}
