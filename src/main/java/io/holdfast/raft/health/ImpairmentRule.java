@@ -166,7 +166,7 @@ final class ImpairmentRule {
             return Optional.empty();
         }
         var cause = failures.getFirst().cause();
-        boolean isOverloaded = report.isBusy() || report.portWaitMillis() > 0;
+        boolean isOverloaded = report.isBusy() || report.portWaitMillis() > 0 || report.hadBacklog();
         // A node that the others merely cannot reach still serves its own clients, by forwarding.
         return impaired(
                 isOverloaded && isTimeout(cause, report) ? Cause.HTTP_BLOCKED : cause,

@@ -197,6 +197,14 @@ class ImpairmentRuleTest {
     }
 
     @Test
+    void timeoutsThatOutlastAFullBacklogBlameNoFirewall() {
+        plant("n1", Cause.HTTP_TIMEOUT, create(1));
+        nodes.get("n1").hadBacklog = true;
+
+        assertThat(judge("n1").get("n1").cause()).isEqualTo(Cause.HTTP_BLOCKED);
+    }
+
+    @Test
     void throttledNodeHasNoSlowDiskIfOneRecentSyncWasFast() {
         create(1);
         nodes.get("n1").load = Load.CONSTRAINED;
