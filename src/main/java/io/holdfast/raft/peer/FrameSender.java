@@ -47,9 +47,14 @@ final class FrameSender {
         this.stream = stream;
     }
 
+    /** Leaves the frame to the next {@link #flush}. Unlike {@link #send}, this never yields, so a lock may be held. */
+    void queue(Outgoing frame) {
+        waiting.add(frame);
+    }
+
     void send(Outgoing frame) {
         if (!closed) {
-            waiting.add(frame);
+            queue(frame);
             if (Thread.currentThread().isVirtual()) {
                 // Requests come in bursts. Other runnable threads add their frames, and all share one write.
                 Thread.yield();

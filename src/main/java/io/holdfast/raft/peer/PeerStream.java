@@ -100,7 +100,7 @@ final class PeerStream implements ClientResponseObserver<List<PeerFrame>, List<P
     public void beforeStart(ClientCallStreamObserver<List<PeerFrame>> requests) {
         var frames = new FrameSender(requests);
         requests.setOnReadyHandler(frames::flush);
-        frames.send(() -> PeerFrame.PADDING);
+        frames.queue(() -> PeerFrame.PADDING);
         sender = frames;
         call = requests;
     }
