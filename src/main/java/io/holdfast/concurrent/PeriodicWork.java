@@ -132,7 +132,7 @@ public enum PeriodicWork {
         return labelOf(this);
     }
 
-    String threadName() {
+    public String threadName() {
         return lane == Lane.OWN ? label() : "tick-" + labelOf(lane);
     }
 

@@ -17,6 +17,7 @@ import io.holdfast.cluster.RequestReply;
 import io.holdfast.cluster.SessionLeases;
 import io.holdfast.cluster.StateReader;
 import io.holdfast.cluster.TopicWaiters;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.core.Event;
 import io.holdfast.core.Machine;
 import io.holdfast.core.Primitive;
@@ -40,6 +41,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * An in-memory coordination group of one replica with the real state machines. It is the leader unless a test changes
@@ -212,7 +214,9 @@ public final class InMemoryCoordinationGroup implements CoordinationGroup, Sessi
      * that is meant for a client.
      */
     static boolean isReconciler() {
-        return Thread.currentThread().getName().endsWith("-reconciler");
+        return Stream.of(PeriodicWork.SHARD_RECONCILER, PeriodicWork.CACHE_RECONCILER)
+                .map(PeriodicWork::threadName)
+                .anyMatch(Thread.currentThread().getName()::equals);
     }
 
     /** Publishes the event several times. */
