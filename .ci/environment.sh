@@ -3,9 +3,7 @@
 
 CI_STATE=$PWD/target/ci
 
-# An independent copy of the released files, and a program that starts a container engine with the base images.
-# Both are optional: the files have checksums, and a running engine pulls its images.
-: "${CI_RELEASES:=../shared/releases}"
+# A program that starts a container engine with the base images. It is optional: a running engine pulls its images.
 : "${CI_BASE_IMAGES:=../shared/tools/base-images}"
 
 JAVA_HOME=$(.ci/find-jdk) || exit 2
