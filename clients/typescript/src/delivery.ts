@@ -3,7 +3,6 @@ import { rejectGenerator } from "./callbacks.js";
 import { type Codec, Content } from "./content.js";
 import type { Context } from "./context.js";
 import { HoldfastError, RetryLaterError, UnprocessableError } from "./errors.js";
-import type { VisibilityExtender } from "./extender.js";
 import { traced } from "./tracing.js";
 import type { Request } from "./transport.js";
 import { nextTurn, renewal } from "./turns.js";
@@ -62,6 +61,12 @@ export class Message<T = unknown> extends Content<T> {
 /** The message is acknowledged if the handler returns, and fails if it throws. */
 export type Handler<T = unknown> = (message: Message<T>) => unknown;
 
+/** Keeps the message of a delivery hidden from the time it is added until it is removed. */
+interface Extender {
+  add(delivery: Delivery): void;
+  remove(delivery: Delivery): void;
+}
+
 /** Runs the handler for one message, and keeps the message hidden meanwhile. */
 export class Delivery {
   readonly #work = new AbortController();
@@ -72,7 +77,7 @@ export class Delivery {
   /** @param requested when the receive was first sent */
   constructor(
     private readonly context: Context,
-    private readonly extender: VisibilityExtender,
+    private readonly extender: Extender,
     readonly queue: string,
     readonly row: MessageRow,
     requested: number,

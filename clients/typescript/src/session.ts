@@ -1,4 +1,3 @@
-import type { Claim } from "./claim.js";
 import type { Config } from "./config.js";
 import { hasCode, isOutage, NotAllowedError } from "./errors.js";
 import type { Request, Transport } from "./transport.js";
@@ -17,6 +16,17 @@ export interface OpenedSession {
   ttlMillis: number;
 }
 
+/** A claim as its session sees it, in order to report its events and its loss, and to await its release. */
+interface RegisteredClaim {
+  readonly name: string;
+  readonly owner: string;
+  readonly token: string;
+  readonly released: boolean;
+  readonly changed: AbortController;
+  lose(reason: string): void;
+  readHolders(): Promise<Map<string, string>>;
+}
+
 interface EventPage {
   events: { type: string; owner?: string; candidate?: string; cause?: string }[];
   last: string;
@@ -25,7 +35,7 @@ interface EventPage {
 /** Usable for four fifths of the TTL after the last confirmed keepalive was sent, and never again afterwards. */
 export class Session {
   readonly id: string;
-  readonly claims = new Map<string, Claim>();
+  readonly claims = new Map<string, RegisteredClaim>();
   readonly #life = new AbortController();
   readonly ended: AbortSignal = this.#life.signal;
   readonly #transport: Transport;
