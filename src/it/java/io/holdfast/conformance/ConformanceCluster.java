@@ -7,9 +7,9 @@ import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply;
+import io.holdfast.harness.RetryingClient;
 import io.holdfast.testing.Authority;
 import io.holdfast.testing.Eventually;
-import io.holdfast.workload.RequestSender;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -156,13 +156,14 @@ final class ConformanceCluster implements AutoCloseable {
     Reply.Answered send(String method, String path, Map<String, ?> body) {
         var key = UUID.randomUUID().toString();
         var target = "/api/v1/" + path;
-        return new RequestSender(members, 0).require(START_TIMEOUT, method + " " + path, node -> switch (method) {
-            case "GET" -> api.get(node, target);
-            case "PUT" -> api.put(node, target, body, key);
-            case "POST" -> api.post(node, target, body, key);
-            case "DELETE" -> api.delete(node, target, key);
-            default -> throw new IllegalArgumentException("unsupported method " + method);
-        });
+        return new RetryingClient.Failover(members, 0)
+                .require(START_TIMEOUT, method + " " + path, node -> switch (method) {
+                    case "GET" -> api.get(node, target);
+                    case "PUT" -> api.put(node, target, body, key);
+                    case "POST" -> api.post(node, target, body, key);
+                    case "DELETE" -> api.delete(node, target, key);
+                    default -> throw new IllegalArgumentException("unsupported method " + method);
+                });
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.holdfast.harness.OnSharedCluster;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply;
 import io.holdfast.harness.Reply.Answered;
+import io.holdfast.harness.RetryingClient;
 import io.holdfast.linearizability.HoldMode;
 import io.holdfast.linearizability.LockOutput;
 import io.holdfast.testing.Eventually;
@@ -22,8 +23,6 @@ import io.holdfast.workload.LockAnswer.Unknown;
 import io.holdfast.workload.LocksApi;
 import io.holdfast.workload.LocksApi.AcquireRequest;
 import io.holdfast.workload.LocksApi.ReleaseRequest;
-import io.holdfast.workload.RequestRetry;
-import io.holdfast.workload.RequestSender;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -82,7 +81,7 @@ class IdempotencyIT {
         locks = new LocksApi(http);
         hastyHttp = new HttpApi(cluster::url, SHORT_TIMEOUT);
         hastyLocks = new LocksApi(hastyHttp);
-        session = RequestRetry.opened(locks, cluster.names(), OWNER, TTL);
+        session = RetryingClient.openSession(locks, cluster.names(), OWNER, TTL);
     }
 
     @AfterEach
@@ -159,7 +158,7 @@ class IdempotencyIT {
         long token = 0;
         for (int count = 1; count <= 2; count++) {
             var key = lock + "-before-" + count;
-            var answer = RequestRetry.decided(cluster.names(), TIMEOUT, node -> acquire(locks, node, lock, key));
+            var answer = RetryingClient.decided(cluster.names(), TIMEOUT, node -> acquire(locks, node, lock, key));
             assertThat(answer).isInstanceOf(Granted.class);
             assertThat(((Granted) answer).holdCount()).isEqualTo(count);
             token = ((Granted) answer).token();
@@ -279,7 +278,7 @@ class IdempotencyIT {
         var decided = decided(key, attempt);
         assertThat(decided.status()).as(key).isBetween(200, 201);
         for (var node : nodes) {
-            var again = new RequestSender(List.of(node), 0)
+            var again = new RetryingClient.Failover(List.of(node), 0)
                     .decided(TIMEOUT, one -> attempt.apply(http, one))
                     .orElseThrow();
             assertThat(again.status()).as("%s repeated at %s", key, node).isEqualTo(decided.status());
@@ -289,7 +288,7 @@ class IdempotencyIT {
     }
 
     private Answered decided(String key, BiFunction<HttpApi, String, Reply> attempt) {
-        return new RequestSender(cluster.names(), key.length())
+        return new RetryingClient.Failover(cluster.names(), key.length())
                 .decided(TIMEOUT, node -> attempt.apply(http, node))
                 .orElseThrow(() -> new AssertionError("undecided: " + key));
     }
@@ -311,9 +310,9 @@ class IdempotencyIT {
             }
             LockSupport.parkNanos(PAUSE.toNanos());
         }
-        var decided = RequestRetry.decided(nodes, TIMEOUT, attempt.apply(locks));
+        var decided = RetryingClient.decided(nodes, TIMEOUT, attempt.apply(locks));
         for (var node : nodes) {
-            assertThat(RequestRetry.decided(List.of(node), TIMEOUT, attempt.apply(locks)))
+            assertThat(RetryingClient.decided(List.of(node), TIMEOUT, attempt.apply(locks)))
                     .as("%s repeated at %s", key, node)
                     .isEqualTo(decided);
         }

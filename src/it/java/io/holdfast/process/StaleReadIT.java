@@ -6,6 +6,7 @@ import io.holdfast.fixture.Lane;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.OnSharedCluster;
 import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.RetryingClient;
 import io.holdfast.linearizability.History;
 import io.holdfast.linearizability.HoldMode;
 import io.holdfast.linearizability.LinearizabilityChecker;
@@ -21,7 +22,6 @@ import io.holdfast.workload.LockAnswer.Seen;
 import io.holdfast.workload.LocksApi;
 import io.holdfast.workload.LocksApi.AcquireRequest;
 import io.holdfast.workload.LocksApi.ReleaseRequest;
-import io.holdfast.workload.RequestRetry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,13 +123,13 @@ class StaleReadIT {
             var asked = new AcquireRequest(lock, null, owner, HoldMode.X, Duration.ZERO, TTL);
             var taking = history.invoke(0, new LockInput.Acquire(lock, owner, HoldMode.X, false));
             var nodes = List.of(node);
-            var granted = (Granted) RequestRetry.decided(nodes, TIMEOUT, to -> locks.acquire(to, asked, key));
+            var granted = (Granted) RetryingClient.decided(nodes, TIMEOUT, to -> locks.acquire(to, asked, key));
             taking.completed(new LockOutput.Granted(granted.token(), granted.holdCount()));
 
             var back = new ReleaseRequest(lock, granted.session(), owner, granted.token(), false);
             var giving = history.invoke(0, new LockInput.Release(lock, owner, granted.token(), false));
             var released =
-                    (Released) RequestRetry.decided(nodes, TIMEOUT, to -> locks.release(to, back, key + "-back"));
+                    (Released) RetryingClient.decided(nodes, TIMEOUT, to -> locks.release(to, back, key + "-back"));
             giving.completed(new LockOutput.Released(released.holdCount()));
         }
 

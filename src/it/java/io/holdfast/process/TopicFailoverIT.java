@@ -6,10 +6,10 @@ import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.OnSharedCluster;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply;
+import io.holdfast.harness.RetryingClient;
 import io.holdfast.testing.Eventually;
 import io.holdfast.workload.LoadPhases;
 import io.holdfast.workload.LoadThrottle;
-import io.holdfast.workload.RequestSender;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -137,7 +137,7 @@ class TopicFailoverIT {
     /** Retries under one idempotency key, starting at a random node. */
     private JsonNode call(BiFunction<String, String, Reply> attempt) {
         var key = UUID.randomUUID().toString();
-        var answer = new RequestSender(cluster::names, key.charAt(0), phases)
+        var answer = new RetryingClient.Failover(cluster::names, key.charAt(0), phases)
                 .decided(TIMEOUT, node -> attempt.apply(node, key))
                 .orElseThrow();
         assertThat(answer.status()).as("%s", answer.body()).isBetween(200, 201);

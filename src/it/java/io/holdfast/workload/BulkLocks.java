@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.Reply.Answered;
+import io.holdfast.harness.RetryingClient;
 import io.holdfast.testing.Eventually;
 import io.holdfast.workload.LockAnswer.Seen;
 import java.time.Duration;
@@ -30,7 +31,7 @@ public final class BulkLocks {
         var session = "";
         for (int first = 0; first < count; first += REQUEST_LOCKS) {
             if (first % SESSION_LOCKS == 0) {
-                session = RequestRetry.opened(locks, nodes, "hoard-" + first, TTL);
+                session = RetryingClient.openSession(locks, nodes, "hoard-" + first, TTL);
             }
             var wants = IntStream.range(first, first + REQUEST_LOCKS)
                     .mapToObj(number -> Map.of("name", name(number), "mode", "X"))

@@ -3,6 +3,7 @@ package io.holdfast.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.RetryingClient;
 import io.holdfast.linearizability.HoldMode;
 import io.holdfast.linearizability.LockOutput;
 import io.holdfast.testing.Eventually;
@@ -39,7 +40,7 @@ public final class HeldLocks {
         this.nodes = nodes;
         this.locks = locks;
         this.owner = owner;
-        this.session = RequestRetry.opened(locks, reachable(), owner, TTL);
+        this.session = RetryingClient.openSession(locks, reachable(), owner, TTL);
     }
 
     /** Acquires the given number of additional locks; returns once every grant is confirmed. */
@@ -54,7 +55,7 @@ public final class HeldLocks {
         var key = session + "-" + tokens.size();
         List<String> asked = new ArrayList<>(reachable());
         Collections.rotate(asked, tokens.size());
-        var answer = RequestRetry.decided(asked, TIMEOUT, node -> locks.acquire(node, request, key));
+        var answer = RetryingClient.decided(asked, TIMEOUT, node -> locks.acquire(node, request, key));
         assertThat(answer).as("%s takes %s", owner, lock).isInstanceOf(Granted.class);
         tokens.put(lock, ((Granted) answer).token());
     }

@@ -69,7 +69,7 @@ public final class LoadPhases {
             this.required = List.copyOf(required);
         }
 
-        boolean requires(String node) {
+        public boolean requires(String node) {
             return required.contains(node);
         }
 
@@ -83,7 +83,7 @@ public final class LoadPhases {
         }
 
         /** Counts the reply if it is a success, and returns it. */
-        Reply observe(String node, Reply reply) {
+        public Reply observe(String node, Reply reply) {
             if (reply instanceof Answered answered && answered.status() / 100 == 2) {
                 countSuccess(node);
             }

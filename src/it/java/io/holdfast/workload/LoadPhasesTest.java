@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.harness.Reply;
+import io.holdfast.harness.RetryingClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ class LoadPhasesTest {
 
     private Runnable client = () -> {};
     private final LoadPhases phases = new LoadPhases(() -> client.run());
-    private final RequestSender sender = new RequestSender(() -> NODES, 0, phases);
+    private final RetryingClient.Failover sender = new RetryingClient.Failover(() -> NODES, 0, phases);
     private final List<String> responders = new ArrayList<>();
 
     @Test

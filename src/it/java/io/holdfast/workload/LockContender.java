@@ -1,5 +1,6 @@
 package io.holdfast.workload;
 
+import io.holdfast.harness.RetryingClient;
 import io.holdfast.linearizability.FencedResource;
 import io.holdfast.linearizability.History;
 import io.holdfast.linearizability.HoldMode;
@@ -193,8 +194,8 @@ final class LockContender implements Runnable {
             phase.countOperation();
         };
         var answer = input instanceof LockInput.Release
-                ? RequestRetry.decided(nodes, RETRY_TIMEOUT, attempt)
-                : RequestRetry.decidedIfBegun(nodes, RETRY_TIMEOUT, attempt);
+                ? RetryingClient.decided(nodes, RETRY_TIMEOUT, attempt)
+                : RetryingClient.decidedIfBegun(nodes, RETRY_TIMEOUT, attempt);
         switch (answer) {
             case Granted granted -> complete.accept(new LockOutput.Granted(granted.token(), granted.holdCount()));
             case Held _, TimedOut _, Deadlocked _ -> complete.accept(new LockOutput.Refused());

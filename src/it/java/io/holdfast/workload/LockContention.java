@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.RetryingClient;
 import io.holdfast.linearizability.FencedResource;
 import io.holdfast.linearizability.History;
 import io.holdfast.linearizability.LinearizabilityChecker;
@@ -78,7 +79,8 @@ final class LockContention implements AutoCloseable {
     }
 
     private String session(int number) {
-        return RequestRetry.opened(sharedState.locks(), sharedState.nodes(), plan.name() + "-" + number, SESSION_TTL);
+        return RetryingClient.openSession(
+                sharedState.locks(), sharedState.nodes(), plan.name() + "-" + number, SESSION_TTL);
     }
 
     long completed() {

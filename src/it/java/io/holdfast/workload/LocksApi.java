@@ -116,7 +116,7 @@ public final class LocksApi {
     }
 
     /** Opens a session; a successful response contains its id. */
-    Reply open(String node, String name, Duration ttl, String key) {
+    public Reply open(String node, String name, Duration ttl, String key) {
         return http.post(node, SESSIONS, Map.of("name", name, "ttl", ttl.toMillis() + "ms"), key);
     }
 

@@ -7,6 +7,7 @@ import io.holdfast.harness.Reply;
 import io.holdfast.harness.Reply.Answered;
 import io.holdfast.harness.Reply.Unavailable;
 import io.holdfast.harness.Reply.Unknown;
+import io.holdfast.harness.RetryingClient;
 import io.holdfast.harness.ServiceGap;
 import io.holdfast.linearizability.QueueAudit;
 import io.holdfast.testing.Eventually;
@@ -189,7 +190,7 @@ public final class MixedLoad implements AutoCloseable {
     private final class Client implements Runnable {
 
         private final String name;
-        private final RequestSender requestSender;
+        private final RetryingClient.Failover failover;
         private final String session;
         private int asked;
         private int sent;
@@ -198,8 +199,8 @@ public final class MixedLoad implements AutoCloseable {
 
         private Client(String name, int number) {
             this.name = name;
-            this.requestSender = new RequestSender(nodes, number, phases);
-            this.session = RequestRetry.opened(new LocksApi(http), List.copyOf(nodes.get()), name, SESSION_TTL);
+            this.failover = new RetryingClient.Failover(nodes, number, phases);
+            this.session = RetryingClient.openSession(new LocksApi(http), List.copyOf(nodes.get()), name, SESSION_TTL);
         }
 
         @Override
@@ -330,7 +331,7 @@ public final class MixedLoad implements AutoCloseable {
         }
 
         private Answered decided(String what, Function<String, Reply> attempt) {
-            return requestSender.require(DECISION_TIMEOUT, what, node -> counted(attempt.apply(node)));
+            return failover.require(DECISION_TIMEOUT, what, node -> counted(attempt.apply(node)));
         }
 
         private Reply counted(Reply reply) {

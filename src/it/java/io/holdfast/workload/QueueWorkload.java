@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply.Answered;
+import io.holdfast.harness.RetryingClient;
 import io.holdfast.linearizability.QueueAudit;
 import io.holdfast.testing.Eventually;
 import java.time.Duration;
@@ -125,7 +126,7 @@ public final class QueueWorkload implements Workload {
     }
 
     private void recordDeadLetters(HttpApi http) {
-        var page = new RequestSender(cluster.names(), 0)
+        var page = new RetryingClient.Failover(cluster.names(), 0)
                 .answered(DECISION_TIMEOUT, node -> http.get(node, path + "/messages?state=dead&bodies=true"))
                 .orElseThrow();
         page.body().path("messages").forEach(it -> audit.dead(it.path("body").asString("")));
@@ -136,7 +137,7 @@ public final class QueueWorkload implements Workload {
 
         private final HttpApi http;
         private final String name;
-        private final RequestSender requestSender;
+        private final RetryingClient.Failover failover;
         private final SplittableRandom random;
         private int requests;
         private int sent;
@@ -144,7 +145,7 @@ public final class QueueWorkload implements Workload {
         private Producer(ClientPool pool, String run, int number, SplittableRandom random) {
             this.http = pool.http();
             this.name = run + "-p" + number;
-            this.requestSender = new RequestSender(cluster::names, number, pool.phases());
+            this.failover = new RetryingClient.Failover(cluster::names, number, pool.phases());
             this.random = random;
         }
 
@@ -169,8 +170,7 @@ public final class QueueWorkload implements Workload {
                 drafts.add(draft(content, group));
             }
             var key = name + "-" + requests++;
-            requestSender
-                    .decided(
+            failover.decided(
                             DECISION_TIMEOUT,
                             node -> http.post(node, path + "/messages/batch", Map.of("messages", drafts), key))
                     .ifPresentOrElse(answered -> decided(batch, answered), undecided::incrementAndGet);
@@ -210,7 +210,7 @@ public final class QueueWorkload implements Workload {
 
         private final HttpApi http;
         private final String name;
-        private final RequestSender requestSender;
+        private final RetryingClient.Failover failover;
         private final SplittableRandom random;
         private int requests;
         private boolean careful;
@@ -218,7 +218,7 @@ public final class QueueWorkload implements Workload {
         private Consumer(ClientPool pool, String run, int number, SplittableRandom random) {
             this.http = pool.http();
             this.name = run + "-c" + number;
-            this.requestSender = new RequestSender(cluster::names, number, pool.phases());
+            this.failover = new RetryingClient.Failover(cluster::names, number, pool.phases());
             this.random = random;
         }
 
@@ -294,7 +294,7 @@ public final class QueueWorkload implements Workload {
 
         private Optional<Answered> ask(String operation, Map<String, ?> body) {
             var key = name + "-" + requests++;
-            return requestSender.decided(DECISION_TIMEOUT, node -> http.post(node, path + operation, body, key));
+            return failover.decided(DECISION_TIMEOUT, node -> http.post(node, path + operation, body, key));
         }
     }
 }

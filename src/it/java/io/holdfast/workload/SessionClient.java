@@ -6,6 +6,7 @@ import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.Reply;
 import io.holdfast.harness.Reply.Answered;
 import io.holdfast.harness.Reply.Unavailable;
+import io.holdfast.harness.RetryingClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ final class SessionClient {
 
     private final HttpApi http;
     private final List<String> nodes;
-    private final RequestSender requestSender;
+    private final RetryingClient.Failover failover;
     private final String name;
     private int requests;
     private Function<String, Reply> last = node -> new Unavailable("no request was sent to " + node);
@@ -33,7 +34,7 @@ final class SessionClient {
     SessionClient(HttpApi http, List<String> nodes, String name, int number, LoadPhases phases) {
         this.http = http;
         this.nodes = List.copyOf(nodes);
-        this.requestSender = new RequestSender(() -> nodes, number, phases);
+        this.failover = new RetryingClient.Failover(() -> nodes, number, phases);
         this.name = name;
         this.session = opened();
     }
@@ -54,7 +55,7 @@ final class SessionClient {
     /** @param givingUp runs just before everything is released */
     Optional<Answered> post(String path, Map<String, ?> body, Runnable givingUp) {
         var key = nextKey();
-        var answered = requestSender.decided(TIMEOUT, node -> http.post(node, path, body, key));
+        var answered = failover.decided(TIMEOUT, node -> http.post(node, path, body, key));
         if (answered.isEmpty()) {
             givingUp.run();
             startAnew();
@@ -66,7 +67,7 @@ final class SessionClient {
     Optional<Answered> ask(String path, Map<String, ?> body) {
         var key = nextKey();
         last = node -> http.post(node, path, body, key);
-        var answered = requestSender.answered(TIMEOUT, last);
+        var answered = failover.answered(TIMEOUT, last);
         if (answered.isEmpty()) {
             startAnew();
         }
@@ -80,12 +81,12 @@ final class SessionClient {
 
     /** Returns the result of a wait; empty on timeout. */
     Optional<Answered> follow(String path) {
-        return requestSender.decided(TIMEOUT, node -> http.get(node, path));
+        return failover.decided(TIMEOUT, node -> http.get(node, path));
     }
 
     /** Reads from any node; empty on timeout. */
     Optional<Answered> look(String path) {
-        return requestSender.answered(TIMEOUT, node -> http.get(node, path));
+        return failover.answered(TIMEOUT, node -> http.get(node, path));
     }
 
     /** Releases everything, and continues with a new session. */
@@ -97,13 +98,13 @@ final class SessionClient {
     /** Closes the session and confirms it, so that none of its requests can take effect later. */
     void leave() {
         var key = nextKey();
-        var ended = requestSender.decided(
+        var ended = failover.decided(
                 TIMEOUT.multipliedBy(2), node -> http.delete(node, "/api/v1/sessions/" + session, key));
         assertThat(ended).as("the end of %s", name).isPresent();
     }
 
     private String opened() {
-        return RequestRetry.opened(new LocksApi(http), nodes, name, TTL);
+        return RetryingClient.openSession(new LocksApi(http), nodes, name, TTL);
     }
 
     private String nextKey() {

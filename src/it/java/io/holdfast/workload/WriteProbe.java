@@ -1,6 +1,7 @@
 package io.holdfast.workload;
 
 import io.holdfast.harness.ProcessCluster;
+import io.holdfast.harness.RetryingClient;
 import io.holdfast.harness.ServiceGap;
 import io.holdfast.linearizability.HoldMode;
 import io.holdfast.workload.LockAnswer.Granted;
@@ -38,7 +39,7 @@ public final class WriteProbe implements AutoCloseable {
         this.locks = locks;
         for (var node : cluster.names()) {
             var client = name + "-" + node;
-            var session = RequestRetry.opened(locks, cluster.names(), client, TTL);
+            var session = RetryingClient.openSession(locks, cluster.names(), client, TTL);
             threads.add(Thread.ofVirtual().name(client).start(() -> beat(node, client, session)));
         }
     }
