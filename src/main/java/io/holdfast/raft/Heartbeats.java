@@ -10,8 +10,8 @@ import io.holdfast.raft.verify.ReplicaVerifier;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sends each other node one message a second, and answers theirs. It carries everything that nodes exchange regularly.
- * Neither side waits for the disk or the replicated state.
+ * Sends each other node one message a second on the peer port, and answers theirs. It carries greetings, capacities,
+ * verdicts on replicas and log positions. Neither side waits for the disk or the replicated state.
  */
 final class Heartbeats {
 
