@@ -23,8 +23,6 @@ public enum PeriodicWork {
     LINKS(Lane.PEERS, 1_000),
     /** Sends a heartbeat to every other node, and detects failed nodes. */
     HEARTBEATS(Lane.PEERS, 1_000),
-    /** Keeps connections for elections open on long links. */
-    VOTE_STREAMS(Lane.PEERS, 1_000),
 
     /** Checks whether the node must exit. */
     EXIT(Lane.STATE, 250),
@@ -36,6 +34,8 @@ public enum PeriodicWork {
     STATE_CHANGES(Lane.STATE, 1_000),
     /** Repairs stuck replication, and starts elections that Ratis has missed. */
     REPLICATION(Lane.STATE, 1_000),
+    /** Keeps the connections for elections open. */
+    ELECTION_CONNECTIONS(Lane.STATE, 1_000),
     /** Plans changes of members and leaders. */
     MEMBERSHIP(Lane.STATE, 1_000),
     /** Balances the leaders by their load. */

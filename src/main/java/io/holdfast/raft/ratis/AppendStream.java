@@ -2,6 +2,7 @@ package io.holdfast.raft.ratis;
 
 import io.holdfast.raft.transport.DeliveryProgress;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -62,33 +63,48 @@ final class AppendStream {
     }
 
     private final Channel channel;
-    private final Listener listener;
     private final Deque<Append> unanswered = new ConcurrentLinkedDeque<>();
     private final ClientCall<AppendEntriesRequestProto, AppendEntriesReplyProto> main;
     private @Nullable ClientCall<AppendEntriesRequestProto, AppendEntriesReplyProto> side;
+    private volatile @Nullable Listener listener;
     private volatile boolean hasAnswered;
+    private volatile boolean hasEnded;
     private long deliveredBytes;
 
-    AppendStream(Channel channel, Listener listener) {
+    private AppendStream(Channel channel) {
         this.channel = channel;
-        this.listener = listener;
         this.main = newCall();
+    }
+
+    /** Connects in the background; thread-safe. */
+    static AppendStream open(Channel channel) {
+        var stream = new AppendStream(channel);
+        stream.start(stream.main);
+        return stream;
     }
 
     private ClientCall<AppendEntriesRequestProto, AppendEntriesReplyProto> newCall() {
         return channel.newCall(RaftServerProtocolServiceGrpc.getAppendEntriesMethod(), CallOptions.DEFAULT);
     }
 
-    /** Connects, and sends the first heartbeat. */
-    void open(AppendEntriesRequestProto heartbeat) {
-        start(main, heartbeat);
-    }
-
-    private void start(
-            ClientCall<AppendEntriesRequestProto, AppendEntriesReplyProto> call, AppendEntriesRequestProto heartbeat) {
+    private void start(ClientCall<AppendEntriesRequestProto, AppendEntriesReplyProto> call) {
         call.start(new Replies(), new Metadata());
         call.request(Integer.MAX_VALUE);
-        call.sendMessage(heartbeat);
+    }
+
+    /** Sends the first heartbeat, or notifies the listener that the stream has already ended. */
+    void begin(Listener appender, AppendEntriesRequestProto heartbeat) {
+        listener = appender;
+        if (hasEnded) {
+            appender.broke(this, Status.UNAVAILABLE);
+        } else {
+            main.sendMessage(heartbeat);
+        }
+    }
+
+    /** Thread-safe. */
+    boolean hasEnded() {
+        return hasEnded;
     }
 
     /** Sends the request. A heartbeat is dropped while its connection is not ready. */
@@ -107,7 +123,8 @@ final class AppendStream {
         var call = request.hasPreviousLog() || !awaitsReplies() ? main : side;
         if (call == null) {
             side = newCall();
-            start(side, request);
+            start(side);
+            side.sendMessage(request);
         } else if (call.isReady()) {
             call.sendMessage(request);
         }
@@ -175,21 +192,27 @@ final class AppendStream {
 
         @Override
         public void onMessage(AppendEntriesReplyProto reply) {
-            listener.replied(AppendStream.this, reply);
+            var appender = Objects.requireNonNull(listener);
+            appender.replied(AppendStream.this, reply);
             if (!hasAnswered) {
                 hasAnswered = true;
-                listener.ready();
+                appender.ready();
             }
         }
 
         @Override
         public void onReady() {
-            listener.ready();
+            if (listener instanceof Listener appender) {
+                appender.ready();
+            }
         }
 
         @Override
         public void onClose(Status status, Metadata trailers) {
-            listener.broke(AppendStream.this, status);
+            hasEnded = true;
+            if (listener instanceof Listener appender) {
+                appender.broke(AppendStream.this, status);
+            }
         }
     }
 }

@@ -19,9 +19,11 @@ import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc.RaftServerProto
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.function.CheckedFunction;
+import org.apache.ratis.util.function.CheckedSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,10 +35,12 @@ final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
 
     private final RaftServer server;
     private final CandidateTieBreak tieBreak;
+    private final ElectionGate gate;
     private final RoleThreads threads;
     private final SnapshotChunks chunks = new SnapshotChunks();
 
-    ConsensusMethods(RaftServer server, CandidateTieBreak tieBreak, RoleThreads threads) {
+    ConsensusMethods(RaftServer server, CandidateTieBreak tieBreak, ElectionGate gate, RoleThreads threads) {
+        this.gate = gate;
         this.tieBreak = tieBreak;
         this.server = server;
         this.threads = threads;
@@ -54,9 +58,22 @@ final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
 
     private RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
         requireEligible(Duty.VOTE, server, request);
-        var reply = server.requestVote(request);
+        var group = replicaFor(Duty.VOTE, server, request.getServerRequest());
+        var reply = mayChangeVote(group, request)
+                ? gate.incoming(group, () -> server.requestVote(request))
+                : server.requestVote(request);
         tieBreak.answered(request, reply, System.nanoTime());
         return reply;
+    }
+
+    /** Two candidates of one term must not end each other's candidacy, because a third node may still elect one. */
+    private static boolean mayChangeVote(RaftServer.Division group, RequestVoteRequestProto request)
+            throws IOException {
+        long term = request.getCandidateTerm();
+        var stored = group.getRaftStorage().getMetadataFile().getMetadata();
+        return !request.getPreVote()
+                && term >= group.getInfo().getCurrentTerm()
+                && !stored.equals(RaftStorageMetadata.valueOf(term, group.getId()));
     }
 
     @Override
@@ -83,19 +100,29 @@ final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
 
     private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
         var group = replicaFor(Duty.VOTE, server, request.getServerRequest());
-        StoredTerm.require(group);
         var conflict = CommittedEntries.conflict(group, request);
         if (conflict != null && group.getStateMachine() instanceof ReplicaStateMachine machine) {
             machine.trust().revoke(new Divergence(ReplicaVerdict.CONFLICTING, conflict));
             throw new IOException(conflict);
         }
-        return server.appendEntriesAsync(request);
+        return fromLeader(group, request.getLeaderTerm(), () -> server.appendEntriesAsync(request));
     }
 
     private InstallSnapshotReplyProto install(InstallSnapshotRequestProto request) throws IOException {
         var group = replicaFor(Duty.VOTE, server, request.getServerRequest());
-        StoredTerm.require(group);
-        return chunks.install(server, group, request);
+        return fromLeader(group, request.getLeaderTerm(), () -> chunks.install(server, group, request));
+    }
+
+    /** Ratis rejects the request of a deposed leader, which therefore need not end an election. */
+    private <T> T fromLeader(RaftServer.Division group, long term, CheckedSupplier<T, IOException> request)
+            throws IOException {
+        if (term < group.getInfo().getCurrentTerm()) {
+            return request.get();
+        }
+        return gate.incoming(group, () -> {
+            StoredTerm.require(group);
+            return request.get();
+        });
     }
 
     /** The replica that a request concerns; throws if its trust level does not permit the duty. */

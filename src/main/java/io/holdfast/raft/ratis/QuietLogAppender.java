@@ -44,6 +44,7 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
     private static final Logger LOGGER = LoggerFactory.getLogger(QuietLogAppender.class);
 
     private final Supplier<Channel> channel;
+    private final Supplier<AppendStream> streams;
 
     private final @Nullable ReplicaStateMachine machine;
     private final SnapshotRetention retention;
@@ -63,9 +64,15 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
     /** Whether the thread will wake up within a few milliseconds anyway, and then handle non-urgent work. */
     private volatile boolean wakesSoon;
 
-    QuietLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower, Supplier<Channel> channel) {
+    QuietLogAppender(
+            RaftServer.Division server,
+            LeaderState leader,
+            FollowerInfo follower,
+            Supplier<Channel> channel,
+            Supplier<AppendStream> streams) {
         super(server, leader, follower);
         this.channel = channel;
+        this.streams = streams;
         this.machine = server.getStateMachine() instanceof ReplicaStateMachine own ? own : null;
         this.retention = new SnapshotRetention(machine == null ? null : machine.getStateMachineStorage());
     }
@@ -165,9 +172,9 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
         var request = withoutUnsentCommit(made);
         int count = request.getEntriesCount();
         if (open == null) {
-            open = new AppendStream(channel.get(), this);
-            open.open(request);
+            open = streams.get();
             stream = open;
+            open.begin(this, request);
         } else {
             if (open.forgetOverdue(now) && count == 0) {
                 progressed();

@@ -46,9 +46,9 @@ final class SnapshotHeartbeats implements SnapshotTransfer.Callbacks, AppendStre
         }
         var open = stream;
         if (open == null) {
-            open = new AppendStream(channel, this);
+            open = AppendStream.open(channel);
             stream = open;
-            open.open(heartbeat);
+            open.begin(this, heartbeat);
         } else {
             open.send(heartbeat, now);
         }

@@ -21,41 +21,43 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptors;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Opens the node's port for Ratis, and sends election RPCs. Each RPC uses a new connection, so a restarted node is
- * reached immediately. On long links, a vote request tries a kept connection first.
- */
+/** Opens the node's port for Ratis, and sends the requests of its elections. */
 final class SocketServerRpc implements RaftServerRpc {
 
     private static final long CALL_MILLIS = 3_000;
 
     private final RaftServer server;
     private final SocketTransport.Endpoint endpoint;
-    private final VoteStreams voteStreams;
+    private final ElectionConnections connections;
     private final CandidateTieBreak tieBreak = new CandidateTieBreak();
+    private final ElectionGate gate = new ElectionGate();
     private final ForcedCandidacies forced = new ForcedCandidacies();
     private volatile @Nullable PeerPort port;
 
     SocketServerRpc(RaftServer server, SocketTransport.Endpoint endpoint) {
         this.server = server;
         this.endpoint = endpoint;
-        this.voteStreams = new VoteStreams(server, endpoint);
+        this.connections = new ElectionConnections(server, endpoint);
+    }
+
+    ElectionConnections connections() {
+        return connections;
     }
 
     @Override
     public void start() {
-        var methods = new ConsensusMethods(server, tieBreak, endpoint.threads());
+        var methods = new ConsensusMethods(server, tieBreak, gate, endpoint.threads());
         var consensus = ServerInterceptors.intercept(methods, endpoint.interceptors());
         var votes = ServerInterceptors.intercept(VoteStream.service(methods::requestVotes), endpoint.interceptors());
         try {
@@ -67,12 +69,12 @@ final class SocketServerRpc implements RaftServerRpc {
             // After an IOException, Ratis treats its server as never started, and closing it leaves the groups open.
             throw new UncheckedIOException(e.getMessage(), e);
         }
-        voteStreams.start();
+        connections.start();
     }
 
     @Override
     public void close() throws IOException {
-        voteStreams.close();
+        connections.close();
         var open = port;
         if (open != null) {
             open.close();
@@ -82,23 +84,27 @@ final class SocketServerRpc implements RaftServerRpc {
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
         ConsensusMethods.requireEligible(Duty.LEAD, server, request);
-        var candidate = ConsensusMethods.replicaFor(Duty.LEAD, server, request.getServerRequest())
-                .getInfo();
+        var replica = ConsensusMethods.replicaFor(Duty.LEAD, server, request.getServerRequest());
+        var candidate = replica.getInfo();
         long nowMillis = System.nanoTime() / 1_000_000;
         if (forced.isRepetition(request, candidate.getRoleInfoProto().getRoleElapsedTimeMs(), nowMillis)) {
             // If all requests fail, Ratis becomes a follower.
             throw new IOException("a forced election has only one round");
         }
+        return gate.outgoing(replica, () -> send(replica.getMemberId().getGroupId(), request));
+    }
+
+    /** Ratis interrupts this call when its round ends. */
+    private RequestVoteReplyProto send(RaftGroupId group, RequestVoteRequestProto request) throws IOException {
         var address = addressOf(request.getServerRequest());
         try {
-            var reply = voteStreams.request(address, request);
-            if (reply == null) {
-                reply = call(RaftServerProtocolServiceGrpc.getRequestVoteMethod(), request.getServerRequest(), request);
-            }
+            var reply = connections.requestVote(group, address, request).get();
             if (endpoint.roundTrips().isLong(address)) {
                 Thread.sleep(tieBreak.pause(request, endpoint.roundTrips().to(address), System.nanoTime()));
             }
             return reply;
+        } catch (ExecutionException e) {
+            throw new IOException(address + " does not respond", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while calling " + address);
@@ -108,7 +114,21 @@ final class SocketServerRpc implements RaftServerRpc {
     @Override
     public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
             throws IOException {
-        return call(RaftServerProtocolServiceGrpc.getStartLeaderElectionMethod(), request.getServerRequest(), request);
+        var address = addressOf(request.getServerRequest());
+        var call = endpoint.tls()
+                .channelTo(address)
+                .newCall(RaftServerProtocolServiceGrpc.getStartLeaderElectionMethod(), CallOptions.DEFAULT);
+        var reply = ClientCalls.futureUnaryCall(call, request);
+        try {
+            return reply.get(CALL_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            throw new IOException(address + " does not respond", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while calling " + address);
+        } finally {
+            reply.cancel(true);
+        }
     }
 
     private String addressOf(RaftRpcRequestProto header) throws IOException {
@@ -120,22 +140,6 @@ final class SocketServerRpc implements RaftServerRpc {
             throw new IOException(id + " is not a member of the group");
         }
         return endpoint.addresses().apply(peer);
-    }
-
-    private <Q, A> A call(MethodDescriptor<Q, A> method, RaftRpcRequestProto header, Q request) throws IOException {
-        var id = RaftPeerId.valueOf(header.getReplyId());
-        var call = endpoint.tls().channelTo(addressOf(header)).newCall(method, CallOptions.DEFAULT);
-        var reply = ClientCalls.futureUnaryCall(call, request);
-        try {
-            return reply.get(CALL_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            throw new IOException(id + " does not respond", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while calling " + id);
-        } finally {
-            reply.cancel(true);
-        }
     }
 
     @Override

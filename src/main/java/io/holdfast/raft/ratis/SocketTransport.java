@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.rpc.RpcFactory;
@@ -62,11 +63,14 @@ public final class SocketTransport implements RpcType {
 
         @Override
         public LogAppender newLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+            var connections = ((SocketServerRpc) server.getRaftServer().getServerRpc()).connections();
+            Supplier<String> address = () -> endpoint.addresses().apply(follower.getPeer());
             return new QuietLogAppender(
                     server,
                     leader,
                     follower,
-                    () -> endpoint.tls().channelTo(endpoint.addresses().apply(follower.getPeer())));
+                    () -> endpoint.tls().channelTo(address.get()),
+                    () -> connections.takeAppendStream(server.getMemberId().getGroupId(), address.get()));
         }
     }
 

@@ -13,13 +13,13 @@ final class StoredTerm {
 
     private StoredTerm() {}
 
-    /** Returns when the group's current term is in its file, or throws. */
+    /** Returns when the group's current term is in its file, or throws. Must run within {@link ElectionGate#incoming}. */
     static void require(RaftServer.Division group) throws IOException {
         var file = group.getRaftStorage().getMetadataFile();
         if (file.getMetadata().getTerm() >= group.getInfo().getCurrentTerm()) {
             return;
         }
-        // Ratis changes and stores the term under this lock.
+        // Except for the election thread, Ratis changes and stores the term under this lock.
         synchronized (group) {
             long term = group.getInfo().getCurrentTerm();
             if (file.getMetadata().getTerm() < term) {

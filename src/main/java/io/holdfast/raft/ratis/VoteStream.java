@@ -1,11 +1,11 @@
 package io.holdfast.raft.ratis;
 
+import java.io.IOException;
+import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.Future;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
@@ -17,11 +17,10 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A kept connection for the vote requests of one group to one member. Replies arrive in the order of the requests, so a
- * late reply is never taken for that of a later request. Nodes of earlier versions refuse the connection.
+ * late reply is never taken for that of a later request.
  */
 final class VoteStream extends ClientCall.Listener<RequestVoteReplyProto> {
 
@@ -36,6 +35,7 @@ final class VoteStream extends ClientCall.Listener<RequestVoteReplyProto> {
     private final ClientCall<RequestVoteRequestProto, RequestVoteReplyProto> call;
     private final Queue<CompletableFuture<RequestVoteReplyProto>> unanswered = new ConcurrentLinkedQueue<>();
     private volatile boolean ended;
+    private volatile long progressNanos;
 
     private VoteStream(Channel channel) {
         this.call = channel.newCall(METHOD, CallOptions.DEFAULT);
@@ -56,27 +56,28 @@ final class VoteStream extends ClientCall.Listener<RequestVoteReplyProto> {
                 .build();
     }
 
-    /** Returns null if the stream is not connected, breaks, or delivers no reply in time. */
-    @Nullable
-    RequestVoteReplyProto request(RequestVoteRequestProto request, long timeoutMillis) throws InterruptedException {
+    /** Sends the request as soon as the stream is connected. The reply fails if the stream ends. */
+    synchronized Future<RequestVoteReplyProto> request(RequestVoteRequestProto request) {
+        if (ended) {
+            return CompletableFuture.failedFuture(new IOException("the connection has ended"));
+        }
+        if (unanswered.isEmpty()) {
+            progressNanos = System.nanoTime();
+        }
         var reply = new CompletableFuture<RequestVoteReplyProto>();
-        synchronized (this) {
-            if (ended || !call.isReady()) {
-                return null;
-            }
-            unanswered.add(reply);
-            call.sendMessage(request);
-        }
-        try {
-            return reply.get(timeoutMillis, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            close();
-            return null;
-        }
+        unanswered.add(reply);
+        call.sendMessage(request);
+        return reply;
+    }
+
+    @Override
+    public void onReady() {
+        progressNanos = System.nanoTime();
     }
 
     @Override
     public void onMessage(RequestVoteReplyProto reply) {
+        progressNanos = System.nanoTime();
         unanswered.remove().complete(reply);
     }
 
@@ -86,8 +87,10 @@ final class VoteStream extends ClientCall.Listener<RequestVoteReplyProto> {
         unanswered.forEach(reply -> reply.completeExceptionally(status.asException()));
     }
 
-    boolean hasEnded() {
-        return ended;
+    /** Whether the stream has ended, or has been connected for this long without delivering a reply that is due. */
+    boolean isBroken(Duration timeout) {
+        return ended
+                || (call.isReady() && !unanswered.isEmpty() && System.nanoTime() - progressNanos > timeout.toNanos());
     }
 
     void close() {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class AppendStreamTest {
 
     private final List<Connection> connections = new ArrayList<>();
-    private final AppendStream stream = new AppendStream(new Connections(), new NoOpListener());
+    private final AppendStream stream = AppendStream.open(new Connections());
     private final Connection main = connections.getFirst();
 
     private static final class Connection extends ClientCall<AppendEntriesRequestProto, AppendEntriesReplyProto>
@@ -116,7 +116,7 @@ class AppendStreamTest {
 
     @BeforeEach
     void open() {
-        stream.open(heartbeat(0).build());
+        stream.begin(new NoOpListener(), heartbeat(0).build());
         assertThat(stream.takesEntries()).as("before the follower has answered").isFalse();
         main.listener.onMessage(AppendEntriesReplyProto.getDefaultInstance());
     }

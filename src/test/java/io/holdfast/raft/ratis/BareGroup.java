@@ -7,35 +7,52 @@ import io.holdfast.raft.peer.PeerMessages;
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.raft.peer.PeerTls;
 import io.holdfast.raft.peer.RoundTrips;
+import io.holdfast.raft.transport.PeerAddress;
 import io.holdfast.testing.Authority;
 import io.holdfast.testing.Eventually;
 import io.holdfast.tls.NodeCertificates;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ForkJoinPool;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
@@ -49,10 +66,22 @@ final class BareGroup implements AutoCloseable {
     private final Path directory;
     private final Authority authority;
     private final RaftGroupId group = RaftGroupId.randomId();
-    private final List<RaftServer> servers = new ArrayList<>();
+    private final List<RaftServer> servers = new CopyOnWriteArrayList<>();
+    private Consumer<RaftProperties> tuning = _ -> {};
+    private Function<String, List<ServerInterceptor>> interceptors = _ -> List.of();
+    private Supplier<Socket> sockets = Socket::new;
+    private Observer observer = new Observer() {};
+
+    /** Receives the callbacks of the state machines, on Ratis' threads. */
+    interface Observer {
+
+        default void leaderChanged(RaftServer.Division replica) {}
+
+        default void steppedDown(RaftServer.Division replica) {}
+    }
 
     /** A state machine without state, whose snapshot spans many chunks. */
-    private static final class Machine extends BaseStateMachine {
+    private final class Machine extends BaseStateMachine {
 
         private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
 
@@ -85,6 +114,18 @@ final class BareGroup implements AutoCloseable {
         }
 
         @Override
+        public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
+            observer.leaderChanged(replicaOf(getServer().join()));
+        }
+
+        @Override
+        public void notifyNotLeader(Collection<TransactionContext> undecided) {
+            if (getServer().join().getLifeCycleState().isRunning()) {
+                observer.steppedDown(replicaOf(getServer().join()));
+            }
+        }
+
+        @Override
         public void pause() {
             getLifeCycle().transition(LifeCycle.State.PAUSING);
             getLifeCycle().transition(LifeCycle.State.PAUSED);
@@ -104,6 +145,41 @@ final class BareGroup implements AutoCloseable {
         this.authority = authority;
     }
 
+    /** Changes the settings of servers that start after this call. */
+    BareGroup tuned(Consumer<RaftProperties> changes) {
+        tuning = changes;
+        return this;
+    }
+
+    /** Sets the interceptors of each server, by its name. */
+    BareGroup intercepted(Function<String, List<ServerInterceptor>> byServer) {
+        interceptors = byServer;
+        return this;
+    }
+
+    BareGroup connectingWith(Supplier<Socket> unconnected) {
+        sockets = unconnected;
+        return this;
+    }
+
+    BareGroup observed(Observer callbacks) {
+        observer = callbacks;
+        return this;
+    }
+
+    RaftServer.Division replicaOf(RaftServer server) {
+        try {
+            return server.getDivision(group);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The file with a server's term and vote. */
+    Path voteFile(String name) {
+        return directory.resolve(name).resolve(group.getUuid().toString()).resolve("current/raft-meta");
+    }
+
     RaftGroupId id() {
         return group;
     }
@@ -113,6 +189,8 @@ final class BareGroup implements AutoCloseable {
     }
 
     /**
+     * Starts a server, with its files if it has run before.
+     *
      * @param port the port to listen on, which may differ from the one in the server's advertised address
      * @param members the initial members; empty if a leader will add the server
      */
@@ -134,17 +212,18 @@ final class BareGroup implements AutoCloseable {
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(settings, RatisSettings.APPENDER_BUFFER);
         RaftServerConfigKeys.setStagingTimeout(settings, TimeDuration.ONE_MINUTE);
         RaftConfigKeys.Rpc.setType(settings, new SocketTransport());
+        tuning.accept(settings);
         var service =
                 new PeerService(new PeerMessages(new Codec(List.of())), _ -> null, ForkJoinPool.commonPool(), () -> 0);
         var tls = certificates == null ? PeerTls.NONE : PeerTls.of(certificates);
         var parameters = new SocketTransport.Endpoint(
                         new InetSocketAddress("127.0.0.1", port),
-                        tls,
+                        tls.over(sockets),
                         RaftPeer::getAddress,
                         new RoundTrips(),
                         new PeriodicScheduler(),
                         service,
-                        List.of(),
+                        interceptors.apply(name),
                         new RoleThreads())
                 .parameters();
 
@@ -154,11 +233,20 @@ final class BareGroup implements AutoCloseable {
                 .setStateMachine(new Machine())
                 .setProperties(settings)
                 .setParameters(parameters)
-                .setOption(RaftStorage.StartupOption.FORMAT)
+                .setOption(Files.exists(voteFile(name)) ? StartupOption.RECOVER : StartupOption.FORMAT)
                 .build();
         servers.add(server);
         server.start();
         return server;
+    }
+
+    /** Starts one of the initial members at its own address. */
+    RaftServer start(RaftPeer self, List<RaftPeer> members) {
+        try {
+            return start(self, PeerAddress.parse(self.getAddress()).port(), members);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns the index of the entry, once it is committed. */
@@ -169,15 +257,48 @@ final class BareGroup implements AutoCloseable {
     long append(RaftServer leader, String content) throws IOException {
         var info = leader.getDivision(group).getInfo();
         Eventually.within(TIMEOUT, info::isLeaderReady);
-        var reply = leader.submitClientRequestAsync(RaftClientRequest.newBuilder()
+        var reply = submit(leader, content);
+        assertThat(reply).succeedsWithin(TIMEOUT).matches(it -> it.isSuccess());
+        return reply.join().getLogIndex();
+    }
+
+    CompletableFuture<RaftClientReply> submit(RaftServer leader, String content) throws IOException {
+        return leader.submitClientRequestAsync(RaftClientRequest.newBuilder()
                 .setClientId(ClientId.randomId())
                 .setServerId(leader.getId())
                 .setGroupId(group)
                 .setMessage(Message.valueOf(content))
                 .setType(RaftClientRequest.writeRequestType())
                 .build());
-        assertThat(reply).succeedsWithin(TIMEOUT).matches(it -> it.isSuccess());
-        return reply.join().getLogIndex();
+    }
+
+    void transfer(RaftServer from, RaftServer to) {
+        Eventually.within(TIMEOUT, () -> {
+            from.transferLeadership(
+                    new TransferLeadershipRequest(ClientId.randomId(), from.getId(), group, 0, to.getId(), 5_000));
+            return replicaOf(to).getInfo().isLeader();
+        });
+    }
+
+    /** Makes a follower a candidate without a pre-vote, as a transfer does. Ratis refuses that in most other states. */
+    void forceElection(RaftServer server) throws IOException {
+        var replica = server.getDivision(group);
+        var leader = replica.getInfo().getLeaderId();
+        var last = RatisServer.lastEntry(replica);
+        if (leader != null && last != null) {
+            server.startLeaderElection(StartLeaderElectionRequestProto.newBuilder()
+                    .setServerRequest(header(leader.toString(), server.getId().toString()))
+                    .setLeaderLastEntry(last.toProto())
+                    .build());
+        }
+    }
+
+    RaftRpcRequestProto header(String from, String to) {
+        return RaftRpcRequestProto.newBuilder()
+                .setRequestorId(ByteString.copyFromUtf8(from))
+                .setReplyId(ByteString.copyFromUtf8(to))
+                .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(group.toByteString()))
+                .build();
     }
 
     void awaitApplied(RaftServer follower, long index) throws IOException {

@@ -13,9 +13,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,13 +31,10 @@ class RoleThreadsTest {
             var server = group.start(BareGroup.peer("n2", port), port, List.of());
             var threads = new RoleThreads();
             StreamObserver<AppendEntriesReplyProto> replies = mock();
-            var requests = new ConsensusMethods(server, new CandidateTieBreak(), threads).appendEntries(replies);
+            var requests = new ConsensusMethods(server, new CandidateTieBreak(), new ElectionGate(), threads)
+                    .appendEntries(replies);
             var append = AppendEntriesRequestProto.newBuilder()
-                    .setServerRequest(RaftRpcRequestProto.newBuilder()
-                            .setRequestorId(ByteString.copyFromUtf8("n1"))
-                            .setReplyId(ByteString.copyFromUtf8("n2"))
-                            .setRaftGroupId(RaftGroupIdProto.newBuilder()
-                                    .setId(group.id().toByteString())))
+                    .setServerRequest(group.header("n1", "n2"))
                     .setLeaderTerm(1)
                     .setLeaderCommit(-1)
                     .setInitializing(!changesRole)

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.testing.Authority;
 import io.holdfast.testing.Concurrent;
-import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
@@ -12,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
-import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,11 +45,7 @@ class SocketTransportTest {
                     .singleElement()
                     .satisfies(file -> assertThat(file.getPath()).hasSize(BareGroup.SNAPSHOT_BYTES));
 
-            Eventually.within(BareGroup.TIMEOUT, () -> {
-                first.transferLeadership(new TransferLeadershipRequest(
-                        ClientId.randomId(), n1.getId(), group.id(), 0, n2.getId(), 5_000));
-                return joined.getInfo().isLeader();
-            });
+            group.transfer(first, second);
             group.awaitApplied(first, group.append(second));
         }
     }

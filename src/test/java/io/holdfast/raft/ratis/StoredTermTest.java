@@ -17,11 +17,9 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.MetadataProto;
-import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,12 +45,8 @@ class StoredTermTest {
         int port = Ports.free();
         var server = group.start(BareGroup.peer("n2", port), port, List.of());
         follower = server.getDivision(group.id());
-        methods = new ConsensusMethods(server, new CandidateTieBreak(), new RoleThreads());
-        header = RaftRpcRequestProto.newBuilder()
-                .setRequestorId(ByteString.copyFromUtf8("n1"))
-                .setReplyId(ByteString.copyFromUtf8("n2"))
-                .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(group.id().toByteString()))
-                .build();
+        methods = new ConsensusMethods(server, new CandidateTieBreak(), new ElectionGate(), new RoleThreads());
+        header = group.header("n1", "n2");
         var current = follower.getRaftStorage().getStorageDir().getCurrentDir().toPath();
         obstacle = Files.createDirectories(current.resolve("raft-meta.tmp/in-the-way"));
     }

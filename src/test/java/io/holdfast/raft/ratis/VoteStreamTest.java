@@ -1,15 +1,19 @@
 package io.holdfast.raft.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.raft.peer.PeerServer;
 import io.holdfast.raft.peer.PeerTls;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
@@ -21,7 +25,6 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class VoteStreamTest {
 
-    private static final long TIMEOUT_MILLIS = 30_000;
     private static final long DELAYED_TERM = 7;
 
     private PeerServer server;
@@ -60,44 +63,55 @@ class VoteStreamTest {
         stream = VoteStream.open(PeerTls.NONE.channelTo("127.0.0.1:" + server.port()));
     }
 
-    private void connect() throws IOException {
-        open(VoteStream.service(Voter::new));
-        Eventually.within(BareGroup.TIMEOUT, () -> request(1, TIMEOUT_MILLIS) != null);
-    }
-
-    private RequestVoteReplyProto request(long term, long timeoutMillis) throws InterruptedException {
+    private Future<RequestVoteReplyProto> request(long term) {
         return stream.request(
-                RequestVoteRequestProto.newBuilder().setCandidateTerm(term).build(), timeoutMillis);
+                RequestVoteRequestProto.newBuilder().setCandidateTerm(term).build());
     }
 
     @AfterEach
     void close() {
         stream.close();
-        server.stop();
+        if (server != null) {
+            server.stop();
+        }
     }
 
     @Test
     void theReplyToAnAbandonedRequestIsNotTakenForTheNext() throws Exception {
-        connect();
-        Thread.currentThread().interrupt();
-        assertThatThrownBy(() -> request(DELAYED_TERM, TIMEOUT_MILLIS)).isInstanceOf(InterruptedException.class);
+        open(VoteStream.service(Voter::new));
+        var unused = request(DELAYED_TERM);
 
-        assertThat(request(8, TIMEOUT_MILLIS).getTerm()).isEqualTo(8);
+        assertThat(request(8).get().getTerm()).isEqualTo(8);
     }
 
     @Test
-    void aSilentStreamIsClosed() throws Exception {
-        connect();
+    void aStreamIsBrokenOnlyWhileAReplyIsOverdue() throws Exception {
+        open(VoteStream.service(Voter::new));
+        request(1).get();
+        assertThat(stream.isBroken(Duration.ZERO)).isFalse();
 
-        assertThat(request(DELAYED_TERM, 20)).isNull();
-        Eventually.within(BareGroup.TIMEOUT, stream::hasEnded);
+        var unused = request(DELAYED_TERM);
+
+        assertThat(stream.isBroken(BareGroup.TIMEOUT)).isFalse();
+        Eventually.until(() -> stream.isBroken(Duration.ofMillis(20)));
     }
 
     @Test
-    void aNodeOfAnEarlierVersionYieldsNoReply() throws Exception {
+    void aSlowHandshakeIsNotDiscarded() throws Exception {
+        try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            stream = VoteStream.open(PeerTls.NONE.channelTo("127.0.0.1:" + silent.getLocalPort()));
+            var reply = request(1);
+
+            assertThat(stream.isBroken(Duration.ZERO)).isFalse();
+            assertThat(reply).isNotDone();
+        }
+    }
+
+    @Test
+    void aRefusedStreamFailsItsRequests() throws Exception {
         open(ServerServiceDefinition.builder("holdfast.Peers").build());
 
-        assertThat(request(1, TIMEOUT_MILLIS)).isNull();
-        Eventually.within(BareGroup.TIMEOUT, stream::hasEnded);
+        assertThat(request(1)).failsWithin(BareGroup.TIMEOUT).withThrowableOfType(ExecutionException.class);
+        assertThat(stream.isBroken(BareGroup.TIMEOUT)).isTrue();
     }
 }
