@@ -1,5 +1,6 @@
 package io.holdfast.raft.group;
 
+import io.holdfast.raft.ratis.FailedElection;
 import io.holdfast.raft.ratis.PeerContacts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -7,7 +8,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Starts an election for a follower whose election timeout fails to fire. Ratis suspends the timeout while an append
  * is in progress, and never completes the appends that it drops when it installs a snapshot. A follower whose timeout
- * works becomes a candidate long before this class acts.
+ * works becomes a candidate long before this class acts. It also ends a {@link FailedElection}.
  */
 public final class SilentLeaderWatchdog {
 
@@ -26,6 +27,9 @@ public final class SilentLeaderWatchdog {
     /** Called about every second. */
     public void tick(LocalGroup group) {
         var here = group.division();
+        if (here != null && here.getInfo().isCandidate()) {
+            FailedElection.end(here);
+        }
         if (here == null
                 || !here.getInfo().isFollower()
                 || !group.isMember()
