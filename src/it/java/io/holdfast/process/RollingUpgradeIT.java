@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Upgrades a cluster from the latest release, one node at a time and under load. {@code prove/build-release} builds
+ * Upgrades a cluster from the latest release, one node at a time and under load, and then rolls it back. {@code prove/build-release} builds
  * the release's jar.
  */
 @Timeout(900)
@@ -108,6 +108,31 @@ class RollingUpgradeIT {
             api.awaitMatching("n1");
             new DiagnosisProbe(api.once(), "n1").awaitGone(UPGRADE_UNFINISHED);
             Stalls.assertOrSkip(stalls.worst(new ServiceGap(from, System.nanoTime())), SILENCE, critical::assertNone);
+        }
+        assertRollbackKeepsTheData(cluster, released);
+    }
+
+    /** The release reads the log of a killed node and the last snapshot of a stopped one; the two are a majority. */
+    private static void assertRollbackKeepsTheData(ProcessCluster cluster, PackagedJar released) {
+        try (var api = new RetryingClient(cluster)) {
+            api.post("n1", "/queues/jobs%2Fn3-n1/messages", Map.of("from", "this version"));
+            cluster.kill("n1");
+            cluster.stop("n2");
+            cluster.kill("n3");
+
+            cluster.start("n1", released);
+            cluster.start("n2", released);
+            cluster.awaitReady();
+
+            for (var node : List.of("n1", "n2")) {
+                assertThat(api.get(node, "/queues/jobs%2Fn3-n1/stats")
+                                .findValue("ready")
+                                .asInt())
+                        .isEqualTo(2);
+                assertThat(api.get(node, "/queues/limited-n1-n1/groups?paused=true")
+                                .findValuesAsString("group"))
+                        .containsExactly("a");
+            }
         }
     }
 
