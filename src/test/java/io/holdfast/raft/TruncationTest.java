@@ -84,6 +84,7 @@ class TruncationTest {
     void open() {
         durableIndex = DurableIndex.open(directory.resolve("durable"));
         machine = new ReplicaStateMachine(
+                "coordination",
                 new Codec(List.of(STORE)),
                 new AppliedState(List.of(STORE), Replicas.codec(List.of(STORE)), GroupStorage.onHeap()),
                 new NoOpListener(),

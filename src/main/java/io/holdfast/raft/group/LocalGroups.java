@@ -192,6 +192,7 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
         machines.put(
                 id,
                 new ReplicaStateMachine(
+                        name,
                         groupDependencies.codec(),
                         state,
                         group.listener(),

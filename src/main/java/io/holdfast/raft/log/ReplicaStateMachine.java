@@ -81,11 +81,14 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaStateMachine.class);
+    private static final String REMEDY =
+            "restart the node, and if this recurs, see docs/operate/recovery.md#a-log-entry-stops-the-nodes";
     private static final long SNAPSHOT_TIMEOUT_MILLIS = 60_000;
     private static final long POLL_NANOS = 20_000_000;
     private static final long STORE_MILLIS = 200;
     private static final CompletableFuture<Message> DONE = CompletableFuture.completedFuture(Message.EMPTY);
 
+    private final String groupName;
     private final SnapshotStorage storage;
     private final Codec codec;
     private final AppliedState state;
@@ -113,7 +116,8 @@ public final class ReplicaStateMachine extends BaseStateMachine {
             SyncTimer syncs,
             Consumer<Throwable> logFailed) {}
 
-    public ReplicaStateMachine(Codec codec, AppliedState state, Listener listener, Disk disk) {
+    public ReplicaStateMachine(String groupName, Codec codec, AppliedState state, Listener listener, Disk disk) {
+        this.groupName = groupName;
         this.codec = codec;
         this.syncs = disk.syncs();
         this.state = state;
@@ -313,10 +317,17 @@ public final class ReplicaStateMachine extends BaseStateMachine {
         LogEntryProto logged = transaction.getLogEntry();
         state.trust().check(logged);
         var batch = listener.takeBatch(ClientInvocationId.valueOf(logged.getStateMachineLogEntry()));
-        var entry = batch != null
-                ? batch.entry()
-                : codec.decode(logged.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
-        var entryOutcome = state.apply(logged.getIndex(), entry);
+        LogEntry entry;
+        EntryOutcome entryOutcome;
+        try {
+            entry = batch != null
+                    ? batch.entry()
+                    : codec.decode(logged.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
+            entryOutcome = state.apply(logged.getIndex(), entry);
+        } catch (RuntimeException | StackOverflowError e) {
+            LOG.error("log entry {} of {} throws {}; {}", logged.getIndex(), groupName, e.toString(), REMEDY);
+            throw e;
+        }
         listener.applied(entry, entryOutcome);
         updateLastAppliedTermIndex(logged.getTerm(), logged.getIndex());
         if (batch != null) {
@@ -357,7 +368,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     @Override
     public CompletableFuture<Void> flush(long index) {
         long start = System.nanoTime();
-        return atItsTime(() -> {
+        return new DeferredFuture(() -> {
             syncs.record(System.nanoTime() - start);
             mark(index);
         });
@@ -370,19 +381,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     @Override
     public CompletableFuture<Void> truncate(long index) {
         var truncation = durableIndex.truncate(index);
-        return atItsTime(() -> durableIndex.truncated(truncation));
-    }
-
-    /** A future that does its work in {@code get()}, on the thread that writes the log. */
-    private static CompletableFuture<Void> atItsTime(Runnable work) {
-        return new CompletableFuture<>() {
-            @Override
-            public Void get() {
-                work.run();
-                complete(null);
-                return super.join();
-            }
-        };
+        return new DeferredFuture(() -> durableIndex.truncated(truncation));
     }
 
     private void mark(long index) {
