@@ -75,8 +75,8 @@ class DiskBackupTest {
 
             inventory = inventory(cluster, "n1");
             assertThatIOException()
-                    .isThrownBy(() ->
-                            new DiskBackup(List.of(cluster.data("n1")), PRIMITIVES).save(root.resolve("early.tar")))
+                    .isThrownBy(() -> new DiskBackup(List.of(cluster.data("n1")), PRIMITIVES)
+                            .save(root.resolve("early.tar"), Map.of()))
                     .withMessageContaining("stop its node first");
             copyAsCrashed(cluster, crashed);
             // Only a stop is certain to store the durable index.
@@ -150,7 +150,7 @@ class DiskBackupTest {
         var before = contentOf(crashed);
         var archive = work.resolve("backup.tar");
 
-        assertThat(new DiskBackup(List.of(crashed), PRIMITIVES).save(archive))
+        assertThat(new DiskBackup(List.of(crashed), PRIMITIVES).save(archive, Map.of()))
                 .containsOnlyKeys("coordination", "data-0");
 
         assertThat(contentOf(crashed)).isEqualTo(before);
@@ -176,7 +176,8 @@ class DiskBackupTest {
         var lagging = root.resolve("lagging");
         var archive = work.resolve("backup.tar");
 
-        var groups = new DiskBackup(List.of(voter, lagging, damaged, dataNode, lagging), PRIMITIVES).save(archive);
+        var groups =
+                new DiskBackup(List.of(voter, lagging, damaged, dataNode, lagging), PRIMITIVES).save(archive, Map.of());
 
         assertThat(groups.get("coordination").saved().directory()).isEqualTo(voter);
         assertThat(groups.get("data-0").saved().directory()).isEqualTo(dataNode);
@@ -201,7 +202,7 @@ class DiskBackupTest {
         }
 
         var group = new DiskBackup(List.of(crashed, successor), PRIMITIVES)
-                .save(work.resolve("backup.tar"))
+                .save(work.resolve("backup.tar"), Map.of())
                 .get("data-0");
 
         assertThat(group.saved().directory()).isEqualTo(successor);
@@ -214,7 +215,7 @@ class DiskBackupTest {
         var data = copyOfCrashed("data");
         new FormerMembership(1, "", 1, true).store(data.resolve("absent-data-0"));
 
-        assertThat(new DiskBackup(List.of(data), PRIMITIVES).save(work.resolve("backup.tar")))
+        assertThat(new DiskBackup(List.of(data), PRIMITIVES).save(work.resolve("backup.tar"), Map.of()))
                 .containsKey("data-0");
     }
 
@@ -227,8 +228,8 @@ class DiskBackupTest {
                 Files.readString(identity).replace(Identity.load(foreign).clusterId(), new UUID(1, 1).toString()));
 
         assertThatIOException()
-                .isThrownBy(
-                        () -> new DiskBackup(List.of(crashed, foreign), PRIMITIVES).save(work.resolve("backup.tar")))
+                .isThrownBy(() -> new DiskBackup(List.of(crashed, foreign), PRIMITIVES)
+                        .save(work.resolve("backup.tar"), Map.of()))
                 .withMessageContaining("different clusters");
     }
 
@@ -268,7 +269,7 @@ class DiskBackupTest {
         var before = work.toFile().list();
 
         assertThatExceptionOfType(DiskBackup.RefusedException.class)
-                .isThrownBy(() -> new DiskBackup(List.of(data), PRIMITIVES).save(work.resolve("backup.tar")))
+                .isThrownBy(() -> new DiskBackup(List.of(data), PRIMITIVES).save(work.resolve("backup.tar"), Map.of()))
                 .withMessageContaining(message)
                 .withMessageNotContaining(".work-");
 

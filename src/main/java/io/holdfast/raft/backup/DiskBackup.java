@@ -19,10 +19,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes an ordinary backup from the data directories of stopped nodes, which it does not change. Each group is taken
  * from the replica that would win a Raft election: its last entry has the highest term, and then the highest index.
+ * A replica ends before an entry that throws, and is then saved only if the caller names that entry.
  */
 public final class DiskBackup {
 
@@ -36,10 +38,18 @@ public final class DiskBackup {
         }
     }
 
-    /** A usable replica, with the term and index of its last entry. */
-    public record Candidate(Path directory, long term, long index) {
+    /** A log entry that throws when it is applied, and the number of entries that follow it. */
+    public record FailedEntry(long index, String cause, long laterEntries) {}
+
+    /** A usable replica, with the term and index of its last applied entry, and the next entry if that throws. */
+    public record Candidate(
+            Path directory, long term, long index, @Nullable FailedEntry failed) {
 
         boolean isAheadOf(Candidate other) {
+            if (term == other.term && index == other.index) {
+                // An entry that throws still makes the log longer.
+                return failed != null && other.failed == null;
+            }
             return term == other.term ? index > other.index : term > other.term;
         }
     }
@@ -69,12 +79,16 @@ public final class DiskBackup {
     /**
      * Writes the archive, which exists only if this method returns normally. Temporary files are created next to it.
      *
+     * @param dropFrom the index of the entry that throws, by group; the archive omits it and all later entries
      * @return the selection for each group, by the group's name
      */
-    public Map<String, Selection> save(Path archive) throws IOException {
+    public Map<String, Selection> save(Path archive, Map<String, Long> dropFrom) throws IOException {
         var disks = openDisks();
         var identity = disks.getFirst().identity();
         var names = LocalGroups.names(identity.dataGroups());
+        if (!names.containsAll(dropFrom.keySet())) {
+            throw new RefusedException("--drop-from names an unknown group: specify one of " + names);
+        }
         var missing = names.stream()
                 .filter(name -> disks.stream().noneMatch(disk -> disk.hasReplica(name)))
                 .toList();
@@ -94,7 +108,9 @@ public final class DiskBackup {
         try {
             var selections = new LinkedHashMap<String, Selection>();
             for (var name : names) {
-                selections.put(name, select(name, disks, work));
+                var selection = select(name, disks, work);
+                checkDrop(name, selection.saved(), dropFrom.get(name));
+                selections.put(name, selection);
             }
             var written = work.resolve("archive");
             AtomicFile.write(written, out -> pack(identity, names, work, out));
@@ -131,8 +147,9 @@ public final class DiskBackup {
         for (var disk : disks.stream().filter(each -> each.hasReplica(group)).toList()) {
             var replayed = Files.createDirectory(work.resolve("candidate"));
             try {
-                var last = disk.replay(group, primitives, replayed);
-                var candidate = new Candidate(disk.root(), last.getTerm(), last.getIndex());
+                var end = disk.replay(group, primitives, replayed);
+                var candidate = new Candidate(
+                        disk.root(), end.last().getTerm(), end.last().getIndex(), end.failed());
                 candidates.add(candidate);
                 if (best == null || candidate.isAheadOf(best)) {
                     best = candidate;
@@ -149,6 +166,20 @@ public final class DiskBackup {
             throw new RefusedException(String.join("; ", rejections) + REMEDY);
         }
         return new Selection(best, candidates, rejections);
+    }
+
+    /** Only the first entry that throws may be dropped: any earlier one may have been acknowledged. */
+    private static void checkDrop(String group, Candidate saved, @Nullable Long dropFrom) throws RefusedException {
+        var failed = saved.failed();
+        if (failed != null && (dropFrom == null || dropFrom != failed.index())) {
+            throw new RefusedException("in " + saved.directory() + ", log entry " + failed.index() + " of " + group
+                    + " throws " + failed.cause() + ": to drop it and the " + failed.laterEntries()
+                    + " later entries, specify --drop-from " + group + ":" + failed.index());
+        }
+        if (failed == null && dropFrom != null) {
+            throw new RefusedException("in " + saved.directory() + ", no log entry of " + group
+                    + " throws, so none may be dropped: omit --drop-from " + group + ":" + dropFrom);
+        }
     }
 
     private static void pack(Identity identity, List<String> names, Path work, OutputStream out) throws IOException {

@@ -20,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.server.protocol.TermIndex;
 
 /** Reads the replicas in the data directory of a stopped node, without changing it. */
 final class NodeDisk {
@@ -68,10 +67,9 @@ final class NodeDisk {
      * Replays a replica into a snapshot.
      *
      * @param target an empty directory; temporary files are created next to it
-     * @return the term and index of the replica's last entry
      * @throws RefusedException if the replica is diverged, damaged or incomplete
      */
-    TermIndex replay(String group, List<Primitive<?, ?>> primitives, Path target) throws IOException {
+    ReplayedGroup.End replay(String group, List<Primitive<?, ?>> primitives, Path target) throws IOException {
         var divergence = data.divergence(group);
         if (divergence != null && divergence.verdict() == ReplicaVerdict.DIVERGED) {
             throw refusal(
@@ -79,15 +77,16 @@ final class NodeDisk {
                     "has diverged (" + divergence.evidence() + "; delete " + data.divergenceFile(group)
                             + " to use it anyway)");
         }
-        var last = replayCopy(group, primitives, target);
+        var end = replayCopy(group, primitives, target);
         var former = data.formerMembership(group);
-        if (last.getIndex() < (former == null ? 0 : former.index())) {
+        if (end.last().getIndex() < (former == null ? 0 : former.index())) {
             throw refusal(group, "had not yet received the group's data");
         }
-        return last;
+        return end;
     }
 
-    private TermIndex replayCopy(String group, List<Primitive<?, ?>> primitives, Path target) throws IOException {
+    private ReplayedGroup.End replayCopy(String group, List<Primitive<?, ?>> primitives, Path target)
+            throws IOException {
         if (Files.notExists(data.durableFile(group))) {
             throw refusal(group, "is damaged (" + data.durableFile(group) + " is missing)");
         }

@@ -3,6 +3,7 @@ package io.holdfast.raft.backup;
 import io.holdfast.cluster.EventFeed;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Primitive;
+import io.holdfast.raft.backup.DiskBackup.FailedEntry;
 import io.holdfast.raft.log.EntryChecksum;
 import io.holdfast.raft.storage.GroupStorage;
 import io.holdfast.raft.storage.ReplicaSnapshots;
@@ -30,17 +31,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a stopped replica after replaying its entire log. The commit index is not on disk, so entries that were
- * never committed are applied too; this is safe because they were never reported to a client as failed.
+ * never committed are applied too; this is safe because they were never reported to a client as failed. If an entry
+ * throws, the state is that before this entry.
  */
 final class ReplayedGroup {
 
+    /** The last entry that was applied, and the next one if it throws. */
+    record End(TermIndex last, @Nullable FailedEntry failed) {}
+
     private final Codec codec;
     private final Replica replica;
+    private final long endIndex;
     private TermIndex last = TermIndex.valueOf(1, -1);
+    private @Nullable FailedEntry failed;
 
-    private ReplayedGroup(Codec codec, Replica replica) {
+    private ReplayedGroup(Codec codec, Replica replica, long endIndex) {
         this.codec = codec;
         this.replica = replica;
+        this.endIndex = endIndex;
     }
 
     /**
@@ -48,9 +56,8 @@ final class ReplayedGroup {
      *
      * @param stores where the database is built; null if the group has none
      * @param target an empty directory
-     * @return the term and index of the last entry
      */
-    static TermIndex write(
+    static End write(
             GroupCopy group,
             List<Primitive<?, ?>> primitives,
             Codec codec,
@@ -58,16 +65,25 @@ final class ReplayedGroup {
             Path target)
             throws IOException {
         var snapshot = group.snapshot();
-        try (var opened = stores == null ? null : stores.open(snapshot)) {
-            var replayed = new ReplayedGroup(codec, new Replica(primitives, codec, GroupStorage.of(opened)));
-            if (snapshot != null) {
-                replayed.last = new ReplicaSnapshots(codec, new SnapshotStorage(false), () -> EventFeed.EventId.START)
-                        .read(snapshot, replayed.replica)
-                        .at();
+        FailedEntry failed = null;
+        while (true) {
+            try (var opened = stores == null ? null : stores.open(snapshot)) {
+                var replica = new Replica(primitives, codec, GroupStorage.of(opened));
+                var replayed = new ReplayedGroup(codec, replica, failed == null ? Long.MAX_VALUE : failed.index());
+                if (snapshot != null) {
+                    replayed.last = new ReplicaSnapshots(
+                                    codec, new SnapshotStorage(false), () -> EventFeed.EventId.START)
+                            .read(snapshot, replica)
+                            .at();
+                }
+                group.readLog(replayed::apply);
+                if (replayed.failed == null) {
+                    replayed.save(opened, target);
+                    return new End(replayed.last, failed);
+                }
+                // The entry may be half applied, so the replay is repeated without it.
+                failed = replayed.failed;
             }
-            group.readLog(replayed::apply);
-            replayed.save(opened, target);
-            return replayed.last;
         }
     }
 
@@ -78,18 +94,29 @@ final class ReplayedGroup {
         } catch (InvalidProtocolBufferException e) {
             throw new UncheckedIOException("the log entry after index " + last.getIndex() + " cannot be read", e);
         }
-        if (logged.getIndex() <= last.getIndex()) {
+        if (failed != null) {
+            failed = new FailedEntry(failed.index(), failed.cause(), failed.laterEntries() + 1);
+            return;
+        }
+        if (logged.getIndex() <= last.getIndex() || logged.getIndex() >= endIndex) {
             return;
         }
         if (EntryChecksum.of(logged) == EntryChecksum.INVALID) {
             throw new UnsafeStorageException(
                     "entry " + logged.getIndex() + " does not match the checksum of its proposer");
         }
-        if (logged.hasStateMachineLogEntry()) {
-            replica.apply(
-                    codec.decode(logged.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer()));
+        try {
+            if (logged.hasStateMachineLogEntry()) {
+                replica.apply(codec.decode(
+                        logged.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer()));
+            }
+            last = TermIndex.valueOf(logged);
+        } catch (UncheckedIOException e) {
+            // The disk has failed, not the entry.
+            throw e;
+        } catch (RuntimeException | StackOverflowError e) {
+            failed = new FailedEntry(logged.getIndex(), e.toString(), 0);
         }
-        last = TermIndex.valueOf(logged);
     }
 
     private void save(@Nullable RocksStorage opened, Path target) {
