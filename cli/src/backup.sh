@@ -1,15 +1,18 @@
 # Backups.
 
 backup() {
+  local word
   case "$#/${1:-}" in
     */restore) parse_arguments "backup restore" file "${@:2}"; backup_restore "$NAME" "$(option --nodes)" ;;
     2/save | 2/verify | 2/inspect)
-      [ "$2" != --from-disk ] || misused "backup save --from-disk needs a data directory and a file"
+      case $2 in --from-disk | --drop-from) misused "backup save --from-disk needs a data directory and a file" ;; esac
       "backup_$1" "$2"
       ;;
     */save)
       if [ $# -lt 4 ] || [ "$2" != --from-disk ]; then misused "usage: backup save FILE, or backup save --from-disk DIR... FILE"; fi
-      [ "${!#}" != - ] || misused "backup save --from-disk cannot write to standard output: specify a file"
+      for word in "$@"; do
+        [ "$word" != - ] || misused "backup save --from-disk cannot write to standard output: specify a file"
+      done
       run_server backup "$@"
       ;;
     *) misused "usage: backup save|verify|inspect|restore FILE, or backup save --from-disk DIR... FILE" ;;

@@ -100,9 +100,10 @@ Definitions and backups:
                              show how the file (- for standard input) differs from the cluster, then create and update what it
                              defines; deletes nothing. A dry run only shows the differences
   holdfast backup save FILE                back up all data while the cluster keeps running; - writes to standard output
-  holdfast backup save --from-disk DIR... FILE
+  holdfast backup save --from-disk DIR... FILE [--drop-from GROUP:INDEX]
                              back up the data directories of stopped nodes, after a group has permanently lost its majority;
-                             takes each group's most advanced replica. Set HOLDFAST_JAR to the server's jar
+                             takes each group's most advanced replica. Set HOLDFAST_JAR to the server's jar.
+                             --drop-from omits a log entry that stops the nodes, and all later entries of its group
   holdfast backup verify FILE              verify a backup, and show its cluster and creation time; - reads standard input
   holdfast backup inspect FILE             verify a backup, and show the sizes of its groups, queues and caches
   holdfast backup restore FILE [--nodes N]

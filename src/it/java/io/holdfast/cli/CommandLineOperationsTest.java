@@ -94,6 +94,9 @@ class CommandLineOperationsTest {
                 "regions prefer",
                 "definitions export file",
                 "locks --url",
+                "backup save --drop-from",
+                "backup save file --drop-from data-0:1",
+                "backup save --from-disk data - --drop-from data-0:1",
                 "backup restore file --nodes 3"
             })
     void invalidArgumentsSendNoRequest(String command) {

@@ -8,9 +8,12 @@ import java.io.PrintStream;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
@@ -24,24 +27,42 @@ final class DiskBackupCommand {
     static final String NAME = "backup";
 
     private static final List<String> WORDS = List.of(NAME, "save", "--from-disk");
+    private static final Pattern DROP_FROM = Pattern.compile("--drop-from=([^:]+):(\\d{1,18})");
     private static final int FAILED = 1;
 
     private DiskBackupCommand() {}
 
     /** Returns the exit code. */
     static int run(List<String> arguments, PrintStream out, PrintStream err) {
-        if (arguments.size() < WORDS.size() + 2
-                || !arguments.subList(0, WORDS.size()).equals(WORDS)) {
-            err.println("holdfast: the only supported command is: backup save --from-disk DIR... FILE");
+        var operands = new ArrayList<String>();
+        var dropFrom = new HashMap<String, Long>();
+        for (var rest = arguments.iterator(); rest.hasNext(); ) {
+            var argument = rest.next();
+            if (!argument.startsWith("--drop-from")) {
+                operands.add(argument);
+                continue;
+            }
+            var option = DROP_FROM.matcher(
+                    argument.contains("=") || !rest.hasNext() ? argument : argument + "=" + rest.next());
+            if (!option.matches() || dropFrom.put(option.group(1), Long.valueOf(option.group(2))) != null) {
+                err.println(
+                        "holdfast: --drop-from needs GROUP:INDEX, such as data-0:1234, at most once for each group");
+                return JarCommands.USAGE_ERROR;
+            }
+        }
+        if (operands.size() < WORDS.size() + 2
+                || !operands.subList(0, WORDS.size()).equals(WORDS)) {
+            err.println(
+                    "holdfast: the only supported command is: backup save --from-disk DIR... FILE [--drop-from GROUP:INDEX]");
             return JarCommands.USAGE_ERROR;
         }
         LoggingSystem.get(DiskBackupCommand.class.getClassLoader())
                 .setLogLevel(LoggingSystem.ROOT_LOGGER_NAME, LogLevel.ERROR);
         try {
-            var roots = arguments.subList(WORDS.size(), arguments.size() - 1);
-            var archive = Path.of(arguments.getLast());
+            var roots = operands.subList(WORDS.size(), operands.size() - 1);
+            var archive = Path.of(operands.getLast());
             new DiskBackup(roots.stream().map(Path::of).toList(), primitives())
-                    .save(archive)
+                    .save(archive, dropFrom)
                     .forEach((group, selection) -> print(group, selection, out));
             out.printf(
                     "Saved %s in %s, %d KB. Changes that had not reached %s are not in it.%n",
@@ -62,6 +83,11 @@ final class DiskBackupCommand {
         for (var replica : selection.candidates()) {
             out.println("  term " + replica.term() + ", index " + replica.index() + " in " + replica.directory()
                     + (replica.equals(selection.saved()) ? " (saved)" : ""));
+            var failed = replica.failed();
+            if (failed != null) {
+                out.println("    dropped: entry " + failed.index() + ", which throws, and the " + failed.laterEntries()
+                        + " later entries");
+            }
         }
         selection.rejections().forEach(reason -> out.println("  skipped: " + reason));
     }

@@ -19,13 +19,14 @@ public final class JarCommands {
     private static final String HELP = """
             Usage: java -jar holdfast.jar [--PROPERTY=VALUE ...]
                    java -jar holdfast.jar disposable [--PROPERTY=VALUE ...]
-                   java -jar holdfast.jar backup save --from-disk DIR... FILE
+                   java -jar holdfast.jar backup save --from-disk DIR... FILE [--drop-from GROUP:INDEX]
                    java -jar holdfast.jar --help | --version [--verbose]
 
             Starts a Holdfast node. By default it is a cluster of its own, on loopback, without authentication.
             "disposable" starts a node for tests, on free ports and in a temporary directory. It prints the node's URL
             when it is ready, and ends with its parent process.
             "backup save" instead writes a backup from the data directories of stopped nodes.
+            "--drop-from" omits a log entry that stops the nodes, and all later entries of its group.
 
             Common properties, with their defaults:
               --server.address=127.0.0.1               HTTP address
