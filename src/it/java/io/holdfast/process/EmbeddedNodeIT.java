@@ -153,7 +153,7 @@ class EmbeddedNodeIT {
     private static long reachableNodes() {
         return Jcmd.run(ProcessHandle.current().pid(), "GC.class_histogram")
                 .lines()
-                .filter(line -> line.strip().endsWith(" io.holdfast.raft.RaftNode"))
+                .filter(line -> line.strip().endsWith(" io.holdfast.raft.group.LocalNode"))
                 .mapToLong(line -> Long.parseLong(line.strip().split("\\s+")[1]))
                 .sum();
     }

@@ -3,24 +3,23 @@ package io.holdfast.raft;
 import io.holdfast.raft.StartupDecision.Step;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
+import io.holdfast.raft.group.LocalNode;
 import io.holdfast.raft.group.NodeSetup;
-import io.holdfast.raft.membership.ClusterMembership;
+import io.holdfast.raft.membership.ClusterConflicts;
+import io.holdfast.raft.membership.GreetingExchange;
+import io.holdfast.raft.verify.RebuildDecision;
 import io.holdfast.store.Identity;
 import java.util.List;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Collects the facts for the {@link StartupDecision} from the data directory and the other nodes.
- *
- * @param objection why another node's response forbids this node to serve; null if none does
- */
+/** Collects the facts for the {@link StartupDecision} from the data directory and the other nodes. */
 record DiskInspection(
         NodeSetup setup,
+        LocalNode local,
         NodeParticipation.Disk disk,
         LocalGroups groups,
-        ClusterMembership membership,
-        Supplier<@Nullable String> objection) {
+        ClusterConflicts conflicts,
+        GreetingExchange greetings,
+        RebuildDecision rebuild) {
 
     /** @param prepared the groups, none of which is open; empty if the identity has decided */
     record Outcome(Step step, List<Prepared> prepared) {}
@@ -28,7 +27,7 @@ record DiskInspection(
     Outcome run(Identity identity) {
         var settings = new StartupDecision.Settings(
                 setup.node().role(), setup.members().joins(), setup.groups().dataGroups());
-        var recorded = new StartupDecision.Disk(identity, membership.conflicts().recordedRefusal());
+        var recorded = new StartupDecision.Disk(identity, conflicts.recordedRefusal());
         var step = StartupDecision.of(settings, recorded, null);
         if (!(step instanceof Step.Inspect)) {
             return new Outcome(step, List.of());
@@ -39,15 +38,15 @@ record DiskInspection(
 
     private StartupDecision.Findings findings(Identity identity, List<Prepared> prepared) {
         var coordination = prepared.getFirst();
-        membership.conflicts().restoredFrom(disk.restore().origin(identity));
-        membership.greetings().recover(prepared);
-        membership.greetings().greetAtStart(identity, coordination.members());
+        conflicts.restoredFrom(disk.restore().origin(identity));
+        greetings.recover(prepared);
+        greetings.greetAtStart(identity, coordination.members());
         var divergence = disk.data().divergence(LocalGroups.COORDINATION);
-        var discarded = divergence != null && disk.rebuild().approvesNode(prepared) ? divergence.cause() : null;
+        var discarded = divergence != null && rebuild.approvesNode(prepared) ? divergence.cause() : null;
         return new StartupDecision.Findings(
                 coordination.lastIndex() >= 0,
                 prepared.stream().skip(1).anyMatch(Prepared::isOnDisk),
-                objection.get(),
+                local.refusal(),
                 discarded,
                 discarded == null ? disk.outdated().missingEntries(identity, prepared) : null);
     }

@@ -1,8 +1,12 @@
 package io.holdfast.raft;
 
 import io.holdfast.cluster.ClusterNode;
+import io.holdfast.raft.group.LocalNode;
 import io.holdfast.raft.group.MemoryLimit;
-import io.holdfast.raft.membership.ClusterMembership;
+import io.holdfast.raft.membership.AcknowledgedPositions;
+import io.holdfast.raft.membership.FailureDetector;
+import io.holdfast.raft.membership.GreetingExchange;
+import io.holdfast.raft.membership.LeaderHints;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
@@ -18,26 +22,37 @@ final class Heartbeats {
     private static final long TIMEOUT_MILLIS = 2_000;
     private static final int ROUNDS_PER_POSITION_REPORT = 5;
 
+    private final LocalNode local;
     private final PeerClients peerClients;
-    private final ClusterMembership membership;
+    private final FailureDetector failureDetector;
+    private final GreetingExchange greetings;
+    private final AcknowledgedPositions acknowledgedPositions;
     private final MemoryLimit memory;
     private final ReplicaVerifier verifier;
     private long rounds;
 
-    Heartbeats(PeerClients peerClients, ClusterMembership membership, MemoryLimit memory, ReplicaVerifier verifier) {
+    Heartbeats(
+            LocalNode local,
+            PeerClients peerClients,
+            FailureDetector failureDetector,
+            GreetingExchange greetings,
+            AcknowledgedPositions acknowledgedPositions,
+            MemoryLimit memory,
+            ReplicaVerifier verifier) {
+        this.local = local;
         this.peerClients = peerClients;
-        this.membership = membership;
+        this.failureDetector = failureDetector;
+        this.greetings = greetings;
+        this.acknowledgedPositions = acknowledgedPositions;
         this.memory = memory;
         this.verifier = verifier;
     }
 
     /** Called every second by one thread, with a monotonic time. */
     void tick(long nowMillis) {
-        var positions = rounds++ % ROUNDS_PER_POSITION_REPORT == 0
-                ? membership.acknowledgedPositions().own()
-                : null;
-        var heartbeat = new PeerRequest.Heartbeat(membership.greetings().forHeartbeat(), verifier.latest(), positions);
-        membership.failureDetector().tick(nowMillis, node -> send(node, heartbeat));
+        var positions = rounds++ % ROUNDS_PER_POSITION_REPORT == 0 ? acknowledgedPositions.own() : null;
+        var heartbeat = new PeerRequest.Heartbeat(greetings.forHeartbeat(), verifier.latest(), positions);
+        failureDetector.tick(nowMillis, node -> send(node, heartbeat));
     }
 
     /** The result is what the node would respond to a ping. */
@@ -49,7 +64,7 @@ final class Heartbeats {
                     if (response instanceof PeerResponse.Status status) {
                         memory.heard(node.node(), status.capacity());
                         verifier.heard(status.verdicts());
-                        membership.greetings().onHeartbeatResponse(node.address(), status.greeting(), sentNanos);
+                        greetings.onHeartbeatResponse(node.address(), status.greeting(), sentNanos);
                     } else if (failure == null || !PeerClients.isUnknownRequest(failure)) {
                         memory.heard(node.node(), null);
                     }
@@ -80,12 +95,19 @@ final class Heartbeats {
     PeerResponse.Status answer(PeerRequest.Heartbeat heartbeat) {
         verifier.heard(heartbeat.verdicts());
         if (heartbeat.positions() != null) {
-            membership.acknowledgedPositions().heard(heartbeat.positions());
+            acknowledgedPositions.heard(heartbeat.positions());
         }
         return new PeerResponse.Status(
-                membership.pong(),
-                membership.greetings().answerHeartbeat(heartbeat.greeting()),
-                memory.own(),
-                verifier.latest());
+                pong(), greetings.answerHeartbeat(heartbeat.greeting()), memory.own(), verifier.latest());
+    }
+
+    /** The leaders that this node reports to others. */
+    PeerResponse.Pong pong() {
+        var groups = local.groups();
+        var leader = groups.isEmpty() ? null : groups.getFirst().leader();
+        return new PeerResponse.Pong(
+                local.identity().node(),
+                leader == null ? "" : leader.node(),
+                LeaderHints.own(groups.stream().skip(1).toList()));
     }
 }

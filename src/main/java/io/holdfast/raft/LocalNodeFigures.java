@@ -1,35 +1,30 @@
 package io.holdfast.raft;
 
+import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.NodeFigures;
-import io.holdfast.cluster.RaftGroupView;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.raft.group.DiskLimit;
+import io.holdfast.raft.membership.ClusterConflicts;
+import io.holdfast.raft.membership.ClusterViews;
+import io.holdfast.raft.membership.FounderGuard;
 import java.lang.management.ManagementFactory;
-import java.util.List;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
-/** Collects the statistics that this node reports to the others. */
-final class LocalNodeFigures implements Supplier<NodeFigures> {
-
-    private final DiskLimit disk;
-    private final Supplier<List<RaftGroupView>> groups;
-    private volatile String version = "";
-    private volatile Supplier<NodeFigures.@Nullable Settings> settings = () -> null;
-
-    LocalNodeFigures(DiskLimit disk, Supplier<List<RaftGroupView>> groups) {
-        this.disk = disk;
-        this.groups = groups;
-    }
-
-    /** Sets the version to report, if it is known; must be called before the node starts. */
-    void version(@Nullable String text) {
-        version = text == null ? "" : text;
-    }
-
-    /** Sets where the settings to report come from; must be called before the node starts. */
-    void settings(Supplier<NodeFigures.@Nullable Settings> source) {
-        settings = source;
-    }
+/**
+ * Collects the statistics that this node reports to the others.
+ *
+ * @param version empty if it is unknown
+ */
+record LocalNodeFigures(
+        String version,
+        NodeFigures.Settings settings,
+        DiskLimit disk,
+        ClusterViews views,
+        FeatureLevel features,
+        FounderGuard founderGuard,
+        ClusterConflicts conflicts)
+        implements Supplier<NodeFigures> {
 
     @Override
     public NodeFigures get() {
@@ -43,7 +38,11 @@ final class LocalNodeFigures implements Supplier<NodeFigures> {
                 heap.maxMemory(),
                 free == Long.MAX_VALUE ? NodeFigures.UNKNOWN : free,
                 total == 0 ? NodeFigures.UNKNOWN : total,
-                NodeFigures.lags(groups.get()),
-                settings.get());
+                NodeFigures.lags(views.groups()),
+                features.agreed() >= FeatureBound.REVISED_RULES ? settings.with(errors()) : null);
+    }
+
+    private Stream<String> errors() {
+        return Stream.concat(Stream.ofNullable(founderGuard.exposure()), conflicts.errors().stream());
     }
 }

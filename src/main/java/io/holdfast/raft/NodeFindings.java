@@ -14,6 +14,17 @@ import io.holdfast.diagnosis.Finding;
 import io.holdfast.diagnosis.FindingCode;
 import io.holdfast.diagnosis.FindingSource;
 import io.holdfast.diagnosis.FindingSubject;
+import io.holdfast.raft.group.DiskLimit;
+import io.holdfast.raft.group.ElectionTuner;
+import io.holdfast.raft.group.LocalNode;
+import io.holdfast.raft.group.MemoryLimit;
+import io.holdfast.raft.group.NodeState;
+import io.holdfast.raft.group.PeerLoadSurvey;
+import io.holdfast.raft.health.NodeHealth;
+import io.holdfast.raft.membership.ClusterBootstrap;
+import io.holdfast.raft.membership.ClusterConflicts;
+import io.holdfast.raft.membership.ClusterViews;
+import io.holdfast.raft.membership.FounderGuard;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.storage.DiskSpace;
 import java.time.Duration;
@@ -24,44 +35,43 @@ import java.util.stream.Stream;
 import org.springframework.util.StringUtils;
 
 /** The findings about this node's membership, settings, replicas, disk and memory. */
-final class NodeFindings implements FindingSource {
+record NodeFindings(
+        LocalNode local,
+        ClusterBootstrap bootstrap,
+        ClusterConflicts conflicts,
+        FounderGuard founderGuard,
+        ElectionTuner electionTuner,
+        NodeHealth health,
+        ClusterViews views,
+        PeerLoadSurvey load,
+        DiskLimit disk,
+        MemoryLimit memory,
+        List<String> settingErrors,
+        DiagnosisProperties thresholds)
+        implements FindingSource {
 
     private static final long LAG_MAX = 1_000;
     private static final int DISK_FULL_FREE_PERCENT = 5;
 
-    private final RaftNode raftNode;
-    private final List<String> settingErrors;
-    private final DiagnosisProperties thresholds;
-
-    NodeFindings(RaftNode raftNode, List<String> settingErrors, DiagnosisProperties thresholds) {
-        this.raftNode = raftNode;
-        this.settingErrors = settingErrors;
-        this.thresholds = thresholds;
-    }
-
     @Override
     public List<Finding> findings() {
-        var node = raftNode.self().node();
-        var membership = raftNode.clusterMembership();
-        var findings = new ArrayList<>(membership.conflicts().findings());
-        ofState(node, raftNode.state(), raftNode.waitsFor()).ifPresent(findings::add);
-        var errors = Stream.concat(
-                settingErrors.stream(),
-                Stream.ofNullable(membership.founderGuard().exposure()));
+        var node = local.identity().node();
+        var findings = new ArrayList<>(conflicts.findings());
+        ofState(node, local.state(), bootstrap.waitsFor()).ifPresent(findings::add);
+        var errors = Stream.concat(settingErrors.stream(), Stream.ofNullable(founderGuard.exposure()));
         findings.addAll(SurveyFindings.ofSettings(node, errors.toList()));
-        var advice = raftNode.electionTuner().status().advice();
+        var advice = electionTuner.status().advice();
         if (advice != null) {
             findings.add(Finding.ofMessage(
                     FindingCode.ELECTION_TIMEOUT_UNSUITABLE, FindingSubject.node(node), "On " + node + ", ", advice));
         }
-        findings.addAll(raftNode.health().findings());
-        ofLag(node, NodeFigures.lags(raftNode.views())).ifPresent(findings::add);
-        findings.addAll(ofLoad(membership.load().own(), thresholds.saturation()));
-        var disk = raftNode.disk();
+        findings.addAll(health.findings());
+        ofLag(node, NodeFigures.lags(views.groups())).ifPresent(findings::add);
+        findings.addAll(ofLoad(load.own(), thresholds.saturation()));
         ofDisk(node, disk.room(), disk.freeBytes(), disk.reserveBytes(), disk.totalBytes())
                 .ifPresent(findings::add);
         // The capacities of other nodes are included, because a node of an earlier release reports no findings.
-        for (var full : raftNode.memory().fullNodes()) {
+        for (var full : memory.fullNodes()) {
             findings.add(ofMemory(full, full.node().equals(node) ? largestConsumer() : LimitConsumer.NONE));
         }
         return findings;
@@ -69,7 +79,7 @@ final class NodeFindings implements FindingSource {
 
     private LimitConsumer largestConsumer() {
         var tally = new UsageTally();
-        raftNode.memory().reportUsage(tally);
+        memory.reportUsage(tally);
         return tally.largest();
     }
 

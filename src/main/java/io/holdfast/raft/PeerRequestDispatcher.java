@@ -4,8 +4,6 @@ import io.holdfast.cluster.BuildCommit;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.NoRoomException;
-import io.holdfast.cluster.NodeFigures;
-import io.holdfast.cluster.NodeLoad;
 import io.holdfast.cluster.NotLeaderException;
 import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.cluster.OverloadedException;
@@ -18,9 +16,14 @@ import io.holdfast.raft.group.GroupTimePoll;
 import io.holdfast.raft.group.LeaderLossDetector;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
+import io.holdfast.raft.group.LocalNode;
+import io.holdfast.raft.group.MemoryLimit;
 import io.holdfast.raft.group.NodeRegistry;
+import io.holdfast.raft.group.NodeSetup;
+import io.holdfast.raft.group.PeerLoadSurvey;
 import io.holdfast.raft.group.RaftGroupStatuses;
 import io.holdfast.raft.group.ReplicaExecution;
+import io.holdfast.raft.health.HandoverPolicy;
 import io.holdfast.raft.membership.AcknowledgedPositions;
 import io.holdfast.raft.membership.AdmissionRequests;
 import io.holdfast.raft.membership.FounderGuard;
@@ -28,73 +31,45 @@ import io.holdfast.raft.membership.GreetingExchange;
 import io.holdfast.raft.membership.MetadataSource;
 import io.holdfast.raft.membership.PeerLogs;
 import io.holdfast.raft.membership.Registrar;
-import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerMessenger;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerResponse.Condition;
 import io.holdfast.raft.peer.PeerResponse.Failed;
+import io.holdfast.raft.peer.UpgradeAgreement;
 import io.holdfast.raft.verify.ReplicaVerifier;
-import io.holdfast.store.Identity;
 import io.holdfast.wire.Codec;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Answers the requests of other nodes. */
-final class PeerRequestDispatcher {
-
-    /** The parts of this node's state that other nodes can query. */
-    record Self(
-            String cluster,
-            int dataGroups,
-            Supplier<Identity> identity,
-            BooleanSupplier withholdsConsent,
-            NodeRegistry nodeRegistry,
-            Registrar registrar,
-            FounderGuard founderGuard,
-            GreetingExchange greetings,
-            Heartbeats heartbeats,
-            Supplier<PeerResponse.Pong> pong,
-            Supplier<PeerResponse.Capacity> capacity,
-            IntSupplier agreedLevel,
-            Supplier<NodeFigures> figures,
-            Supplier<NodeLoad> load,
-            SnapshotCopies snapshotCopies,
-            MetadataSource metadata,
-            AcknowledgedPositions acknowledgedPositions,
-            LeaderLossDetector leaderLossDetector,
-            ReplicaVerifier verifier) {}
-
-    private final Self self;
-    private final Function<String, @Nullable LocalGroup> groups;
-    private final PeerDirectory peerDirectory;
-    private final Codec codec;
-    private final PeerMessenger messenger;
-
-    /** @param groups this node's replica of the group of this name; null if it has none */
-    PeerRequestDispatcher(
-            Self self,
-            Function<String, @Nullable LocalGroup> groups,
-            PeerDirectory peerDirectory,
-            Codec codec,
-            PeerMessenger messenger) {
-        this.messenger = messenger;
-        this.self = self;
-        this.groups = groups;
-        this.peerDirectory = peerDirectory;
-        this.codec = codec;
-    }
+record PeerRequestDispatcher(
+        NodeSetup setup,
+        LocalNode local,
+        Codec codec,
+        PeerMessenger messenger,
+        HandoverPolicy handover,
+        NodeRegistry nodeRegistry,
+        UpgradeAgreement features,
+        Registrar registrar,
+        FounderGuard founderGuard,
+        GreetingExchange greetings,
+        AcknowledgedPositions acknowledgedPositions,
+        LeaderLossDetector leaderLossDetector,
+        PeerLoadSurvey load,
+        Heartbeats heartbeats,
+        MemoryLimit memory,
+        LocalNodeFigures figures,
+        SnapshotCopies snapshotCopies,
+        MetadataSource metadata,
+        ReplicaVerifier verifier) {
 
     PeerResponse answer(PeerRequest peerRequest) {
         return switch (peerRequest) {
             case PeerRequest.Introduce introduce -> introduce(introduce);
-            case PeerRequest.ClusterNotice notice -> self.founderGuard().receive(notice);
-            case PeerRequest.Greet greet -> self.greetings().answer(greet.own());
+            case PeerRequest.ClusterNotice notice -> founderGuard.receive(notice);
+            case PeerRequest.Greet greet -> greetings.answer(greet.own());
             case PeerRequest.AskTime asked -> inGroup(asked.group(), GroupTimePoll::answer);
-            case PeerRequest.AskLogEnd asked -> PeerLogs.answer(groups.apply(asked.group()));
+            case PeerRequest.AskLogEnd asked -> PeerLogs.answer(local.group(asked.group()));
             case PeerRequest.TermOf asked -> inGroup(asked.group(), PeerRequestDispatcher::termOf);
             case PeerRequest.ConfirmIndex asked ->
                 inGroup(asked.group(), group -> new PeerResponse.Confirmed(group.confirmIndex(null)));
@@ -107,86 +82,70 @@ final class PeerRequestDispatcher {
                 asLeader(
                         asked.group(),
                         group -> new PeerResponse.Answered(new ReplicaExecution(group).query(asked.inquiry())));
-            case PeerRequest.Heartbeat heartbeat -> self.heartbeats().answer(heartbeat);
-            case PeerRequest.Ping _ -> self.pong().get();
-            case PeerRequest.AskCapacity _ -> self.capacity().get();
-            case PeerRequest.Features _ ->
-                new PeerResponse.Features(
-                        peerDirectory.self().node(),
-                        FeatureBound.CURRENT,
-                        self.agreedLevel().getAsInt());
-            case PeerRequest.AskFigures _ ->
-                new PeerResponse.Figures(
-                        peerDirectory.self().node(), self.figures().get());
+            case PeerRequest.Heartbeat heartbeat -> heartbeats.answer(heartbeat);
+            case PeerRequest.Ping _ -> heartbeats.pong();
+            case PeerRequest.AskCapacity _ -> memory.own();
+            case PeerRequest.Features _ -> new PeerResponse.Features(self(), FeatureBound.CURRENT, features.reported());
+            case PeerRequest.AskFigures _ -> new PeerResponse.Figures(self(), figures.get());
             case PeerRequest.AskCommit _ ->
-                new PeerResponse.Commit(
-                        peerDirectory.self().node(), BuildCommit.current().orElse(null));
-            case PeerRequest.AskLoad _ -> new PeerResponse.Load(self.load().get());
+                new PeerResponse.Commit(self(), BuildCommit.current().orElse(null));
+            case PeerRequest.AskLoad _ -> new PeerResponse.Load(load.own());
             case PeerRequest.Announce asked -> inGroup(LocalGroups.COORDINATION, _ -> announce(asked.member()));
             case PeerRequest.Register asked ->
-                inGroup(LocalGroups.COORDINATION, group -> self.registrar().register(group, asked));
+                inGroup(LocalGroups.COORDINATION, group -> registrar.register(group, asked));
             case PeerRequest.FetchMetadata asked ->
-                inGroup(LocalGroups.COORDINATION, group -> self.metadata().fetch(group, asked));
+                inGroup(LocalGroups.COORDINATION, group -> metadata.fetch(group, asked));
             case PeerRequest.CheckGuard asked ->
-                inGroup(LocalGroups.COORDINATION, group -> self.metadata().check(group, asked));
-            case PeerRequest.ComponentMessage asked -> carry(asked);
-            case PeerRequest.CopySnapshot asked ->
-                inGroup(asked.group(), group -> self.snapshotCopies().copy(group));
-            case PeerRequest.ReadSnapshot asked -> self.snapshotCopies().read(asked);
-            case PeerRequest.DropSnapshot asked -> self.snapshotCopies().drop(asked.copy());
+                inGroup(LocalGroups.COORDINATION, group -> metadata.check(group, asked));
+            case PeerRequest.ComponentMessage asked -> messenger.deliver(asked);
+            case PeerRequest.CopySnapshot asked -> inGroup(asked.group(), group -> snapshotCopies.copy(group));
+            case PeerRequest.ReadSnapshot asked -> snapshotCopies.read(asked);
+            case PeerRequest.DropSnapshot asked -> snapshotCopies.drop(asked.copy());
             case PeerRequest.AskLeaderLoss asked ->
-                inGroup(asked.group(), group -> self.leaderLossDetector().probe(group, asked.leader()));
-            case PeerRequest.AskAcknowledged asked ->
-                self.acknowledgedPositions().historyOf(asked.peer());
-            case PeerRequest.AskHash asked ->
-                inGroup(asked.group(), group -> self.verifier().hashOf(group, asked.index()));
-            case PeerRequest.ExchangeVerdicts asked -> self.verifier().exchange(asked.own());
+                inGroup(asked.group(), group -> leaderLossDetector.probe(group, asked.leader()));
+            case PeerRequest.AskAcknowledged asked -> acknowledgedPositions.historyOf(asked.peer());
+            case PeerRequest.AskHash asked -> inGroup(asked.group(), group -> verifier.hashOf(group, asked.index()));
+            case PeerRequest.ExchangeVerdicts asked -> verifier.exchange(asked.own());
             case PeerRequest.ReportPositions report -> {
-                self.acknowledgedPositions().heard(report);
+                acknowledgedPositions.heard(report);
                 yield new PeerResponse.Noted();
             }
         };
     }
 
     private PeerResponse introduce(PeerRequest.Introduce introduce) {
-        if (!introduce.cluster().equals(self.cluster())) {
-            return new PeerResponse.Declined("this node belongs to cluster " + self.cluster());
+        var cluster = setup.cluster().name();
+        if (!introduce.cluster().equals(cluster)) {
+            return new PeerResponse.Declined("this node belongs to cluster " + cluster);
         }
-        var known = self.identity().get();
-        int dataGroups = known.clusterId().isEmpty() ? self.dataGroups() : known.dataGroups();
+        var known = local.identity();
+        int dataGroups = known.clusterId().isEmpty() ? setup.groups().dataGroups() : known.dataGroups();
         return new PeerResponse.Introduction(
-                self.cluster(),
+                cluster,
                 known.node(),
                 known.birth(),
                 known.clusterId(),
                 dataGroups,
                 known.founders(),
-                self.nodeRegistry().rows());
+                nodeRegistry.rows());
     }
 
     /** Registers the address of a voter. A node that is not a voter is registered when it asks to join. */
     private PeerResponse announce(Enlist member) {
-        if (!self.nodeRegistry().currentVoters().contains(member.peer())) {
+        if (!nodeRegistry.currentVoters().contains(member.peer())) {
             return new PeerResponse.Declined(member.peer() + " is not a member of the coordination group");
         }
-        return self.nodeRegistry().submit(member) instanceof NodeResult.Refused refused
+        return nodeRegistry.submit(member) instanceof NodeResult.Refused refused
                 ? new PeerResponse.Declined("the node registry rejected " + member.peer() + ": " + refused.reason())
                 : new PeerResponse.Noted();
     }
 
-    /**
-     * Delivers a message addressed to this node. Messages for other nodes are declined, because a response could
-     * falsely confirm an action of that node, such as dropping a cached copy.
-     */
-    private PeerResponse carry(PeerRequest.ComponentMessage asked) {
-        var node = peerDirectory.self().node();
-        return asked.node().equals(node)
-                ? new PeerResponse.Carried(messenger.answer(asked.payload()))
-                : new PeerResponse.Declined("this is " + node + ", not " + asked.node());
+    private String self() {
+        return local.identity().node();
     }
 
     private PeerResponse inGroup(String name, Function<LocalGroup, PeerResponse> answer) {
-        var group = groups.apply(name);
+        var group = local.group(name);
         if (group == null || !group.isOpen()) {
             return new PeerResponse.Declined(AdmissionRequests.NO_REPLICA + name);
         }
@@ -209,11 +168,10 @@ final class PeerRequestDispatcher {
      * an impairment.
      */
     private PeerResponse readinessToLead(LocalGroup group) {
-        if (self.withholdsConsent().getAsBoolean()
-                || self.nodeRegistry().isLeaving(peerDirectory.self().node())) {
+        if (handover.withholdsConsent() || nodeRegistry.isLeaving(self())) {
             return new PeerResponse.Declined("this node is stopping, or was impaired recently");
         }
-        return RaftGroupStatuses.of(group, peerDirectory).ready()
+        return RaftGroupStatuses.of(group, setup.members()).ready()
                 ? new PeerResponse.ReadyToLead()
                 : new PeerResponse.Declined("this node has not caught up");
     }
@@ -231,7 +189,7 @@ final class PeerRequestDispatcher {
     }
 
     private PeerResponse asLeader(String name, Function<LocalGroup, PeerResponse> answer) {
-        var group = groups.apply(name);
+        var group = local.group(name);
         if (group == null || !group.isOpen()) {
             return new Failed(Condition.NO_LEADER, AdmissionRequests.NO_REPLICA + name, "");
         }

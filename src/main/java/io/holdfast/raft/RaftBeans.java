@@ -18,7 +18,6 @@ import io.holdfast.concurrent.CarrierWatchdog;
 import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.concurrent.PeriodicWork;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Primitive;
 import io.holdfast.core.UsageSource;
 import io.holdfast.diagnosis.DiagnosisProperties;
@@ -42,8 +41,8 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -104,6 +103,7 @@ class RaftBeans {
             MemoryProperties memory,
             NodeRuntime runtime,
             PeriodicScheduler scheduler,
+            NodeFigures.Settings settings,
             ObjectProvider<BuildProperties> build) {
         var sorted = primitives.stream()
                 .sorted(Comparator.comparingInt((Primitive<?, ?> primitive) -> primitive.number()))
@@ -120,43 +120,43 @@ class RaftBeans {
                 responders.stream().toList(),
                 runtime,
                 scheduler);
-        var raftNode = new RaftNode(setup, null);
-        raftNode.memory().allow(MemoryLimit.maxBytesOf(runtime.heapBytes(), memory.statePercent()));
-        build.ifAvailable(known -> raftNode.figures().version(known.getVersion()));
-        return raftNode;
+        var known = build.getIfAvailable();
+        var version = Objects.requireNonNullElse(known == null ? null : known.getVersion(), "");
+        long stateBytesMax = runtime.heapBytes() / 100 * memory.statePercent();
+        return new RaftNode(setup, new RaftNode.Options(version, settings, () -> stateBytesMax, null, null));
     }
 
     @Bean
     RoutedDataGroups routedDataGroups(RaftNode raftNode) {
-        return raftNode.ports();
+        return raftNode.services.dataGroups();
     }
 
     @Bean
     GroupGates groupGates(RaftNode raftNode) {
-        return raftNode.gates();
+        return raftNode.replicas.gates();
     }
 
     @Bean
     MemoryLimit stateMemory(RaftNode raftNode) {
-        return raftNode.memory();
+        return raftNode.replicas.memory();
     }
 
     @Bean
     UsageSource diskUsage(RaftNode raftNode) {
-        return raftNode.disk();
+        return raftNode.replicas.disk();
     }
 
     @Bean
     UsageSource storeMemoryUsage(RaftNode raftNode) {
         // Not the object itself, which Spring would close before the databases.
-        return raftNode.sharedStorage().memory()::reportUsage;
+        return raftNode.storage.shared().memory()::reportUsage;
     }
 
     @Bean
     MeterBinder idempotencyMeters(RaftNode raftNode) {
         return meters -> Gauge.builder(
                         "holdfast.idempotency.window",
-                        () -> raftNode.groups().stream()
+                        () -> raftNode.local.groups().stream()
                                 .mapToDouble(group -> group.state().idempotencyWindowMillis() / 1e3)
                                 .min()
                                 .orElse(Double.NaN))
@@ -166,50 +166,58 @@ class RaftBeans {
     }
 
     @Bean
-    NodeSurvey nodeSurvey(RaftNode raftNode, FeatureLevel level, NodeFigures.Settings settings) {
-        var membership = raftNode.clusterMembership();
-        raftNode.figures()
-                .settings(() -> level.agreed() >= FeatureBound.REVISED_RULES
-                        ? settings.with(Stream.concat(
-                                Stream.ofNullable(membership.founderGuard().exposure()),
-                                membership.conflicts().errors().stream()))
-                        : null);
-        return raftNode.survey();
+    NodeSurvey nodeSurvey(RaftNode raftNode) {
+        return raftNode.services.survey();
     }
 
     @Bean
     FindingSource nodeFindings(RaftNode raftNode, NodeFigures.Settings settings, DiagnosisProperties thresholds) {
-        return new NodeFindings(raftNode, settings.errors(), thresholds);
+        var membership = raftNode.membership;
+        var replicas = raftNode.replicas;
+        return new NodeFindings(
+                raftNode.local,
+                raftNode.bootstrap,
+                membership.conflicts(),
+                membership.founderGuard(),
+                replicas.groups().electionTuner(),
+                raftNode.services.health(),
+                membership.views(),
+                membership.load(),
+                replicas.disk(),
+                replicas.memory(),
+                settings.errors(),
+                thresholds);
     }
 
     @Bean
     LoadSurvey loadSurvey(RaftNode raftNode) {
-        return raftNode.clusterMembership().load();
+        return raftNode.membership.load();
     }
 
     @Bean
     SnapshotBackup snapshotBackup(RaftNode raftNode) {
-        return raftNode.backup();
+        return raftNode.services.backup();
     }
 
     @Bean
     ReplicaVerification replicaVerification(RaftNode raftNode) {
-        return new ClusterVerification(raftNode);
+        return new ClusterVerification(
+                raftNode.replicas.verifier(), raftNode.services.coordination(), raftNode.services.dataGroups());
     }
 
     @Bean
     PeerMessenger peerMessenger(RaftNode raftNode) {
-        return raftNode.messenger();
+        return raftNode.peers.messenger();
     }
 
     @Bean
     NodeRegions nodeRegions(RaftNode raftNode) {
-        return raftNode.clusterMembership().nodeRegistry();
+        return raftNode.membership.nodeRegistry();
     }
 
     @Bean
     LinkMonitor linkMonitor(RaftNode raftNode) {
-        return raftNode.electionTuner();
+        return raftNode.replicas.groups().electionTuner();
     }
 
     @Bean
@@ -219,7 +227,8 @@ class RaftBeans {
 
     @Bean
     PeriodicTask roundTripRecording(PeriodicScheduler scheduler, RaftNode raftNode) {
-        return scheduler.task(PeriodicWork.ROUND_TRIPS, raftNode.electionTuner()::tick);
+        return scheduler.task(
+                PeriodicWork.ROUND_TRIPS, raftNode.replicas.groups().electionTuner()::tick);
     }
 
     @Bean
@@ -229,17 +238,17 @@ class RaftBeans {
 
     @Bean
     FeatureLevel featureLevel(RaftNode raftNode) {
-        return raftNode.clusterMembership().features();
+        return raftNode.membership.features();
     }
 
     @Bean
     RatisCoordinationGroup ratisCoordinationGroup(RaftNode raftNode) {
-        return new RatisCoordinationGroup(raftNode);
+        return raftNode.services.coordination();
     }
 
     @Bean
-    NodeLifecycle nodeLifecycle(RaftNode raftNode, NodeRuntime runtime) {
-        return new NodeLifecycle(raftNode, runtime.exit());
+    NodeLifecycle nodeLifecycle(RaftNode raftNode) {
+        return raftNode.lifecycle();
     }
 
     /** Starts after the web server has opened its port, and stops before it closes it. */
@@ -255,30 +264,31 @@ class RaftBeans {
             int port = environment.getProperty("local.server.port", Integer.class, -1);
             if (port > 0) {
                 probe.open(server.getObject().getAddress(), port);
-                raftNode.health()
+                raftNode.services
+                        .health()
                         .start(new NodeHealth.Sensors(
                                 probe::isWaiting,
                                 peers.getObject(),
                                 audit.getObject(),
-                                raftNode.sharedStorage().syncs()));
+                                raftNode.storage.shared().syncs()));
             }
         };
         return new LifecycleStep(ShutdownPhases.LEAD, start, () -> {
-            raftNode.health().stop();
+            raftNode.services.health().stop();
             probe.close();
         });
     }
 
     @Bean
     NodeLifecycle.Handover handover(RaftNode raftNode) {
-        return new NodeLifecycle.Handover(raftNode);
+        return raftNode.handover();
     }
 
     @Bean
     MeterBinder syncMeter(RaftNode raftNode) {
         return meters -> FunctionTimer.builder(
                         "holdfast.raft.log.sync",
-                        raftNode.sharedStorage().syncs(),
+                        raftNode.storage.shared().syncs(),
                         syncs -> syncs.totals().count(),
                         syncs -> syncs.totals().nanos(),
                         TimeUnit.NANOSECONDS)

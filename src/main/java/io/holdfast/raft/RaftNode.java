@@ -1,390 +1,403 @@
 package io.holdfast.raft;
 
-import io.holdfast.cluster.ClusterNode;
+import io.holdfast.cluster.NodeFigures;
 import io.holdfast.cluster.RaftGroupView;
-import io.holdfast.cluster.RaftRole;
-import io.holdfast.cluster.TrustLevel.Duty;
-import io.holdfast.concurrent.PeriodicScheduler;
+import io.holdfast.concurrent.PeriodicWork;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.raft.backup.ClusterRestore;
 import io.holdfast.raft.backup.SnapshotCopies;
 import io.holdfast.raft.group.DiskLimit;
-import io.holdfast.raft.group.ElectionTuner;
 import io.holdfast.raft.group.GroupGates;
 import io.holdfast.raft.group.GroupTicker;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
+import io.holdfast.raft.group.LocalNode;
 import io.holdfast.raft.group.MemoryLimit;
 import io.holdfast.raft.group.NodeSetup;
-import io.holdfast.raft.group.RaftGroupStatuses;
+import io.holdfast.raft.group.PeerNetwork;
+import io.holdfast.raft.health.HandoverPolicy;
 import io.holdfast.raft.health.NodeHealth;
 import io.holdfast.raft.membership.ClusterBootstrap;
 import io.holdfast.raft.membership.ClusterMembership;
 import io.holdfast.raft.membership.MembershipMaintenance;
 import io.holdfast.raft.membership.MetadataSource;
 import io.holdfast.raft.membership.OutdatedDisk;
-import io.holdfast.raft.peer.LeaderCalls;
-import io.holdfast.raft.peer.PeerClients;
-import io.holdfast.raft.peer.PeerMessages;
-import io.holdfast.raft.peer.PeerMessenger;
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.raft.peer.PeerSurvey;
 import io.holdfast.raft.peer.PeerVerdicts;
-import io.holdfast.raft.ratis.RatisServer;
 import io.holdfast.raft.storage.DataDirectory;
+import io.holdfast.raft.storage.DiskSpace;
 import io.holdfast.raft.storage.LogBudget;
 import io.holdfast.raft.storage.SharedStorage;
 import io.holdfast.raft.storage.SnapshotTrigger;
 import io.holdfast.raft.verify.ReplicaVerifier;
 import io.holdfast.store.Identity;
-import io.holdfast.wire.Codec;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Assembles this node's Raft server, its groups and the components around them. See docs/internals/architecture.md. */
+/**
+ * Assembles a node in stages: storage, peers, membership, replicas, services and participation. A stage uses only
+ * earlier ones, and passes each component the components that it calls. See docs/internals/architecture.md.
+ */
 final class RaftNode {
 
-    private final NodeSetup setup;
-    private final SharedStorage sharedStorage;
-    private final DiskLimit disk;
-    private final PeerClients peerClients;
-    private final ClusterBootstrap clusterBootstrap;
-    private final LocalGroups groups;
-    private final OutdatedDisk outdatedDisk;
-    private final List<StateChangeLog> stateChangeLogs;
-    private final LeaderCalls leaderCalls;
-    private final RoutedDataGroups ports;
-    private final ClusterMembership clusterMembership;
-    private final GroupTicker groupTicker;
-    private final NodeParticipation participation;
-    private final GroupGates gates = new GroupGates();
-    private final NodeHealth health;
-    private final PeerMessenger messenger;
-    private final MemoryLimit memory;
-    private final LocalNodeFigures figures;
-    private final SnapshotBackup backup;
-    private final ReplicaVerifier verifier;
-    private final Heartbeats heartbeats;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-
-    private volatile boolean resigned;
-
     /**
+     * What the process contributes to a node, besides its {@link NodeSetup}.
+     *
+     * @param version empty if it is unknown
+     * @param stateBytesMax the bytes of the heap that the state may use
+     * @param space null to measure the volume of the data directory
      * @param tolerance how much obsolete data may stay on disk before a snapshot frees it; null for a default based on
      *     the volume size
      */
-    RaftNode(NodeSetup setup, SnapshotTrigger.@Nullable Tolerance tolerance) {
+    record Options(
+            String version,
+            NodeFigures.Settings settings,
+            LongSupplier stateBytesMax,
+            @Nullable DiskSpace space,
+            SnapshotTrigger.@Nullable Tolerance tolerance) {}
+
+    /** The data directory and its volume, and the identity that was found or created there. */
+    record Storage(
+            Identity identity,
+            DataDirectory data,
+            ClusterRestore restore,
+            SharedStorage shared,
+            LogBudget budget,
+            DiskSpace space) {
+
+        static Storage of(NodeSetup setup, Options options) {
+            var root = Objects.requireNonNull(setup.node().dataDir());
+            var data = new DataDirectory(root, setup.runtime().clock());
+            var restore = new ClusterRestore(setup, data);
+            // Creates the directory, which must exist before its volume is measured.
+            var identity = restore.identity(setup.node().id());
+            long volumeBytes = root.toFile().getTotalSpace();
+            var tolerance =
+                    Objects.requireNonNullElse(options.tolerance(), SnapshotTrigger.Tolerance.usual(volumeBytes));
+            var volume = DiskSpace.of(setup.tuning(), volumeBytes, () -> DiskSpace.usableBytes(root));
+            return new Storage(
+                    identity,
+                    data,
+                    restore,
+                    new SharedStorage(root, setup.runtime().heapBytes(), tolerance),
+                    LogBudget.of(setup.tuning(), volumeBytes, 1 + setup.groups().dataGroups()),
+                    Objects.requireNonNullElse(options.space(), volume));
+        }
+    }
+
+    /** The replicas of the groups, and what limits and checks them. */
+    record Replicas(
+            LocalGroups groups,
+            GroupGates gates,
+            MemoryLimit memory,
+            DiskLimit disk,
+            ReplicaVerifier verifier,
+            OutdatedDisk outdatedDisk,
+            GroupTicker ticker,
+            List<StateChangeLog> stateChangeLogs) {
+
+        static Replicas of(
+                NodeSetup setup,
+                Options options,
+                LocalNode local,
+                Storage storage,
+                PeerNetwork peers,
+                ClusterMembership membership,
+                Executor threads) {
+            var gates = new GroupGates();
+            var memory =
+                    new MemoryLimit(setup.members(), local::groups, storage.space()::room, options.stateBytesMax());
+            var disk = new DiskLimit(
+                    setup,
+                    storage.space(),
+                    storage.budget(),
+                    storage.shared(),
+                    memory,
+                    local::groups,
+                    membership.failureDetector()::isAlive);
+            var verdicts = new PeerVerdicts();
+            var views = membership.views();
+            var logs = LocalGroups.names(setup.groups().dataGroups()).stream()
+                    .map(name -> new StateChangeLog(name, () -> views.group(name)))
+                    .toList();
+            var dependencies = new LocalGroup.Dependencies(
+                    setup.members(),
+                    setup.tuning(),
+                    setup.groups().requestTimeout(),
+                    peers.clients(),
+                    verdicts,
+                    membership.links(),
+                    peers.codec(),
+                    setup.responders(),
+                    gates,
+                    memory,
+                    disk,
+                    membership.changes(),
+                    setup.runtime().heapBytes());
+            Runnable onChange = () -> threads.execute(() -> logs.forEach(StateChangeLog::tick));
+            var groups = new LocalGroups(
+                    setup, local, storage.data(), storage.shared(), storage.budget(), dependencies, onChange);
+            var verifier = new ReplicaVerifier(
+                    setup,
+                    storage.data(),
+                    groups,
+                    peers.clients(),
+                    verdicts,
+                    membership.features(),
+                    membership.leadershipTransfer());
+            var outdatedDisk = new OutdatedDisk(storage.data(), groups, setup, peers.clients(), storage.shared());
+            var ticker = new GroupTicker(local::groups, setup.scheduler());
+            return new Replicas(groups, gates, memory, disk, verifier, outdatedDisk, ticker, logs);
+        }
+    }
+
+    /** What takes the requests of this node and of others, and the verdict on how well the nodes serve. */
+    record Services(
+            NodeHealth health,
+            RatisCoordinationGroup coordination,
+            RoutedDataGroups dataGroups,
+            Heartbeats heartbeats,
+            PeerRequestDispatcher dispatcher,
+            PeerSurvey survey,
+            SnapshotBackup backup) {
+
+        static Services of(
+                NodeSetup setup,
+                Options options,
+                LocalNode local,
+                HandoverPolicy handover,
+                Storage storage,
+                PeerNetwork peers,
+                ClusterMembership membership,
+                Replicas replicas) {
+            var clients = peers.clients();
+            var groups = replicas.groups();
+            var verifier = replicas.verifier();
+            var links = membership.links();
+            var views = membership.views();
+            var features = membership.features();
+            var status = membership.coordination();
+            var health = new NodeHealth(
+                    setup.members(),
+                    clients.roundTrips(),
+                    local,
+                    links,
+                    features,
+                    membership.nodeRegistry(),
+                    membership.successors(),
+                    membership.leadershipTransfer(),
+                    handover);
+            var coordination = new RatisCoordinationGroup(
+                    local, status, membership.metadataCopy(), links, health, views, replicas.stateChangeLogs());
+            var dataGroups = RoutedDataGroups.of(
+                    setup,
+                    groups,
+                    membership.leaderHints(),
+                    links,
+                    peers.leaderCalls(),
+                    peers.codec(),
+                    verifier::divergences);
+            var figures = new LocalNodeFigures(
+                    options.version(),
+                    options.settings(),
+                    replicas.disk(),
+                    views,
+                    features,
+                    membership.founderGuard(),
+                    membership.conflicts());
+            var heartbeats = new Heartbeats(
+                    local,
+                    clients,
+                    membership.failureDetector(),
+                    membership.greetings(),
+                    membership.acknowledgedPositions(),
+                    replicas.memory(),
+                    verifier);
+            var dispatcher = new PeerRequestDispatcher(
+                    setup,
+                    local,
+                    peers.codec(),
+                    peers.messenger(),
+                    handover,
+                    membership.nodeRegistry(),
+                    features,
+                    membership.registrar(),
+                    membership.founderGuard(),
+                    membership.greetings(),
+                    membership.acknowledgedPositions(),
+                    membership.leaderLossDetector(),
+                    membership.load(),
+                    heartbeats,
+                    replicas.memory(),
+                    figures,
+                    new SnapshotCopies(storage.data().backupDirectory(), groups::machine),
+                    new MetadataSource(setup.primitives(), peers.codec()),
+                    verifier);
+            var survey = new PeerSurvey(setup.members().self().node(), figures, clients);
+            var backup = new SnapshotBackup(
+                    setup,
+                    () -> local.identity().clusterId(),
+                    groups,
+                    dataGroups,
+                    status::leader,
+                    clients,
+                    dispatcher::answer);
+            return new Services(health, coordination, dataGroups, heartbeats, dispatcher, survey, backup);
+        }
+    }
+
+    final LocalNode local;
+    final Storage storage;
+    final PeerNetwork peers;
+    final ClusterBootstrap bootstrap;
+    final ClusterMembership membership;
+    final Replicas replicas;
+    final Services services;
+
+    private final NodeSetup setup;
+    private final HandoverPolicy handover;
+    private final NodeParticipation participation;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+
+    RaftNode(NodeSetup setup, Options options) {
         this.setup = setup;
-        var root = Objects.requireNonNull(setup.node().dataDir());
-        var runtime = setup.runtime();
-        var data = new DataDirectory(root, runtime.clock());
-        var restore = new ClusterRestore(setup, data);
-        var identity = restore.identity(setup.node().id());
-        long volumeBytes = root.toFile().getTotalSpace();
-        this.sharedStorage = new SharedStorage(
-                root,
-                runtime.heapBytes(),
-                tolerance == null ? SnapshotTrigger.Tolerance.usual(volumeBytes) : tolerance);
-        var codec = new Codec(
-                setup.primitives(), () -> clusterMembership().features().agreed());
-        var messages = new PeerMessages(codec);
-        int dataGroups = setup.groups().dataGroups();
-        var budget = LogBudget.of(setup.tuning(), volumeBytes, 1 + dataGroups);
-        this.disk = new DiskLimit(root, setup.tuning(), budget, sharedStorage, this::memory, setup.scheduler());
-        this.peerClients =
-                new PeerClients(messages, setup.tls(), () -> identity().clusterMark(), setup.members()::addressOf);
-        this.clusterBootstrap = new ClusterBootstrap(setup, peerClients);
-        this.clusterMembership = new ClusterMembership(
+        storage = Storage.of(setup, options);
+        local = new LocalNode(storage.identity());
+        handover = new HandoverPolicy(setup.members().self().node());
+        peers = PeerNetwork.of(setup, local, threads);
+        bootstrap = new ClusterBootstrap(setup, peers.clients());
+        membership = ClusterMembership.of(setup, local, peers, handover::declinesLeadership, threads);
+        replicas = Replicas.of(setup, options, local, storage, peers, membership, threads);
+        services = Services.of(setup, options, local, handover, storage, peers, membership, replicas);
+
+        var groups = replicas.groups();
+        var rebuild = replicas.verifier().rebuild();
+        var conflicts = membership.conflicts();
+        var greetings = membership.greetings();
+        var disk = new NodeParticipation.Disk(
+                storage.data(), storage.restore(), replicas.outdatedDisk(), storage.shared());
+        var inspection = new DiskInspection(setup, local, disk, groups, conflicts, greetings, rebuild);
+        var join = new GroupJoin(
                 setup,
-                codec,
-                peerClients,
-                clusterBootstrap,
-                new MembershipMaintenance.Node(
-                        this::identity, this::onRemoved, this::onRefused, this::declinesLeadership),
-                this::groups);
-        this.health = new NodeHealth(setup.members(), peerClients.roundTrips(), clusterMembership, this::ratisServer);
-        this.figures = new LocalNodeFigures(disk, this::views);
-        this.memory = new MemoryLimit(setup.members(), this::groups, disk::room, runtime.heapBytes());
-        var verdicts = new PeerVerdicts();
-        var groupDependencies = new LocalGroup.Dependencies(
-                setup.members(),
-                setup.tuning(),
-                setup.groups().requestTimeout(),
-                peerClients,
-                verdicts,
-                clusterMembership.links(),
-                codec,
-                setup.responders(),
-                gates,
-                memory,
-                disk,
-                clusterMembership::membershipChanges,
-                runtime.heapBytes());
-        this.groups = new LocalGroups(setup, data, sharedStorage, budget, groupDependencies, this::noteChange);
-        this.verifier = new ReplicaVerifier(setup, data, groups, peerClients, verdicts, clusterMembership);
-        this.heartbeats = new Heartbeats(peerClients, clusterMembership, memory, verifier);
-        var self = new PeerRequestDispatcher.Self(
-                setup.cluster().name(),
-                dataGroups,
-                this::identity,
-                this::withholdsConsent,
-                clusterMembership.nodeRegistry(),
-                clusterMembership.registrar(),
-                clusterMembership.founderGuard(),
-                clusterMembership.greetings(),
-                heartbeats,
-                clusterMembership::pong,
-                memory::own,
-                clusterMembership.features()::reported,
-                figures,
-                clusterMembership.load()::own,
-                new SnapshotCopies(data.backupDirectory(), groups::machine),
-                new MetadataSource(setup.primitives(), codec),
-                clusterMembership.acknowledgedPositions(),
-                clusterMembership.leaderLossDetector(),
-                verifier);
-        this.outdatedDisk = new OutdatedDisk(data, groups, setup, peerClients, sharedStorage);
-        this.messenger = new PeerMessenger(setup.members(), peerClients, threads);
-        var requestRouter = new PeerRequestDispatcher(self, groups::named, setup.members(), codec, messenger);
-        var service = new PeerService(
-                messages, requestRouter::answer, threads, () -> identity().clusterMark());
-        var engineStart = new RatisServerStarter(setup, data.raft(), budget, sharedStorage, groups, service);
-        this.stateChangeLogs = LocalGroups.names(dataGroups).stream()
-                .map(name -> new StateChangeLog(name, () -> view(name)))
-                .toList();
-        this.leaderCalls = new LeaderCalls(peerClients);
-        var hints = clusterMembership.leaderHints();
-        this.ports = RoutedDataGroups.of(
-                setup, groups, hints, clusterMembership.links(), leaderCalls, codec, verifier::divergences);
-        this.backup = new SnapshotBackup(
-                setup, this::clusterId, groups, ports, this::leader, peerClients, requestRouter::answer);
-        this.groupTicker = new GroupTicker(groups::all, setup.scheduler());
-        this.participation = new NodeParticipation(
-                setup,
-                identity,
-                new NodeParticipation.Disk(data, restore, outdatedDisk, verifier.rebuild(), sharedStorage),
+                local,
                 groups,
-                clusterBootstrap,
-                clusterMembership,
-                engineStart,
+                membership.nodeRegistry(),
+                membership.metadataCopy(),
+                membership.coordination(),
+                membership.registration(),
+                membership.admissions(),
+                membership.dataGroupMemberships(),
+                rebuild,
                 threads);
+        var service = new PeerService(
+                peers.messages(),
+                services.dispatcher()::answer,
+                threads,
+                () -> local.identity().clusterMark());
+        var engineStart = new RatisServerStarter(
+                setup, storage.data().raft(), storage.budget(), storage.shared(), groups, service);
+        participation = new NodeParticipation(
+                setup, local, disk, groups, bootstrap, conflicts, greetings, inspection, join, engineStart, threads);
     }
 
-    /** Recovers the state on disk and starts the Raft server. Joining the cluster continues in the background. */
-    void start() {
-        var prepared = participation.recover();
-        threads.execute(
-                () -> outdatedDisk.watch(() -> isSpare() || views().stream().allMatch(RaftGroupView::ready)));
-        groupTicker.start();
-        disk.start(groups::all, clusterMembership::isAlive);
-        participation.start(prepared);
+    /** Creates the lifecycle that runs this node; called once. */
+    NodeLifecycle lifecycle() {
+        var maintenance = new MembershipMaintenance(
+                local,
+                setup.members(),
+                peers.clients(),
+                bootstrap,
+                membership.nodeRegistry(),
+                membership.metadataCopy(),
+                membership.greetings(),
+                this::onRemoved);
+        var health = services.health();
+        var verifier = replicas.verifier();
+        var watchdogs = new GroupWatchdogs();
+        var work = new LinkedHashMap<PeriodicWork, Runnable>();
+        work.put(PeriodicWork.REGISTRY, membership.refresh());
+        work.put(PeriodicWork.STATE_CHANGES, () -> replicas.stateChangeLogs().forEach(StateChangeLog::tick));
+        work.put(
+                PeriodicWork.HEALTH,
+                whileServing(now -> health.check(membership.coordination().leader(), now)));
+        work.put(PeriodicWork.PROBES, whileServing(health::probe));
+        work.put(PeriodicWork.VERIFICATION, whileServing(_ -> verifier.tick()));
+        work.put(PeriodicWork.REBUILD, whileServing(_ -> verifier.checkRebuild()));
+        work.put(
+                PeriodicWork.REPLICATION,
+                whileServing(now -> watchdogs.tick(local.groups(), membership.failureDetector()::isAlive, now)));
+        work.put(PeriodicWork.MEMORY, whileServing(_ -> replicas.memory().tick()));
+        membership.periodicWork().forEach((kind, round) -> work.put(kind, whileServing(round)));
+        work.put(PeriodicWork.REGISTRATION, whileServing(now -> register(maintenance, now)));
+        work.put(PeriodicWork.HEARTBEATS, whileServing(services.heartbeats()::tick));
+        var exitCheck = new ExitCheck(
+                local,
+                storage.shared(),
+                health,
+                verifier.rebuild(),
+                maintenance,
+                membership.views(),
+                setup.runtime().exit());
+        return new NodeLifecycle(this::start, this::stop, setup.scheduler(), exitCheck::hasEnded, work);
     }
 
-    Identity identity() {
-        return participation.identity();
+    /** @param round receives a monotonic time in milliseconds, and runs only while the node has a Raft server */
+    private Runnable whileServing(LongConsumer round) {
+        return () -> {
+            if (local.server() != null) {
+                round.accept(System.nanoTime() / 1_000_000);
+            }
+        };
+    }
+
+    private void register(MembershipMaintenance maintenance, long nowMillis) {
+        var coordination = local.group(LocalGroups.COORDINATION);
+        if (coordination != null) {
+            maintenance.tick(coordination, nowMillis);
+            if (membership.features().agreed() >= FeatureBound.TOPOLOGY) {
+                membership.registration().tick(coordination);
+            }
+        }
     }
 
     private void onRemoved() {
         if (participation.markRemoved()) {
-            resigned = true;
-            leaderCalls.close();
+            handover.resign();
+            peers.leaderCalls().close();
         }
     }
 
-    private void onRefused(String reason) {
-        participation.refuse(reason);
+    NodeLifecycle.Handover handover() {
+        return new NodeLifecycle.Handover(local, handover, membership.leadershipTransfer(), participation);
     }
 
-    private boolean withholdsConsent() {
-        return resigned || health.withholdsConsent();
+    /** Recovers the state on disk and starts the Raft server. Joining the cluster continues in the background. */
+    private void start() {
+        var prepared = participation.recover();
+        BooleanSupplier isReady =
+                () -> local.isSpare() || membership.views().groups().stream().allMatch(RaftGroupView::ready);
+        threads.execute(() -> replicas.outdatedDisk().watch(isReady));
+        replicas.ticker().start();
+        replicas.disk().start();
+        participation.start(prepared);
     }
 
-    private boolean declinesLeadership() {
-        return resigned || health.declinesLeadership();
-    }
-
-    private void noteChange() {
-        threads.execute(() -> stateChangeLogs.forEach(StateChangeLog::tick));
-    }
-
-    /** The state change log of each group, the coordination group first. */
-    List<StateChangeLog> stateChangeLogs() {
-        return stateChangeLogs;
-    }
-
-    ElectionTuner electionTuner() {
-        return groups.electionTuner();
-    }
-
-    PeriodicScheduler scheduler() {
-        return setup.scheduler();
-    }
-
-    Heartbeats heartbeats() {
-        return heartbeats;
-    }
-
-    NodeHealth health() {
-        return health;
-    }
-
-    GroupGates gates() {
-        return gates;
-    }
-
-    MemoryLimit memory() {
-        return memory;
-    }
-
-    LocalNodeFigures figures() {
-        return figures;
-    }
-
-    SnapshotBackup backup() {
-        return backup;
-    }
-
-    ReplicaVerifier verifier() {
-        return verifier;
-    }
-
-    PeerSurvey survey() {
-        return new PeerSurvey(self().node(), figures, peerClients);
-    }
-
-    PeerMessenger messenger() {
-        return messenger;
-    }
-
-    RoutedDataGroups ports() {
-        return ports;
-    }
-
-    ClusterNode self() {
-        return setup.members().self();
-    }
-
-    String clusterId() {
-        return identity().clusterId();
-    }
-
-    /** This node's replicas, one for each group; empty until the node knows its cluster. */
-    List<LocalGroup> groups() {
-        return groups.all();
-    }
-
-    /** The coordination group; null until it is open here, and after this node was removed. */
-    @Nullable
-    LocalGroup group() {
-        var coordination = groups.named(LocalGroups.COORDINATION);
-        return coordination == null || identity().removed() || !coordination.isOpen() ? null : coordination;
-    }
-
-    /** The leader of the coordination group; if this node has no replica of it, according to other nodes. */
-    @Nullable
-    ClusterNode leader() {
-        var copy = clusterMembership.metadataCopy();
-        if (copy.isInUse()) {
-            return copy.leader();
-        }
-        var group = group();
-        // A replica that accepts no entries does not hear from the leader.
-        return group == null || isSpare() || !group.state().trust().permits(Duty.VOTE)
-                ? clusterMembership.hintedLeader()
-                : group.leader();
-    }
-
-    NodeState state() {
-        return participation.state();
-    }
-
-    boolean isSpare() {
-        return participation.state() instanceof NodeState.Spare;
-    }
-
-    ClusterMembership clusterMembership() {
-        return clusterMembership;
-    }
-
-    @Nullable
-    RatisServer ratisServer() {
-        return participation.ratisServer();
-    }
-
-    /** Why this node must exit; null unless it is {@linkplain NodeState.Refused refused}. */
-    @Nullable
-    String refusal() {
-        return participation.refusal();
-    }
-
-    String waitsFor() {
-        return clusterBootstrap.waitsFor();
-    }
-
-    SharedStorage sharedStorage() {
-        return sharedStorage;
-    }
-
-    DiskLimit disk() {
-        return disk;
-    }
-
-    boolean isLeaving() {
-        return participation.isLeaving();
-    }
-
-    RaftGroupView coordination() {
-        return view(LocalGroups.COORDINATION);
-    }
-
-    /** The status of all groups as seen by this node, the coordination group first. */
-    List<RaftGroupView> views() {
-        return LocalGroups.names(setup.groups().dataGroups()).stream()
-                .map(this::view)
-                .toList();
-    }
-
-    /** Whether Ratis has closed a replica that this node should have. */
-    boolean hasClosedGroup() {
-        return groups.all().stream().anyMatch(group -> {
-            var here = group.division();
-            return here != null
-                    && !here.getInfo().isAlive()
-                    && view(group.name()).role() == RaftRole.CLOSED;
-        });
-    }
-
-    private RaftGroupView view(String name) {
-        var group = groups.named(name);
-        return group == null || identity().removed()
-                ? RaftGroupView.starting(name)
-                : participation.show(RaftGroupStatuses.of(group, setup.members()));
-    }
-
-    /** Makes this node decline leadership transfers from now on. */
-    void resign() {
-        resigned = true;
-    }
-
-    /** Wakes all waiting requests and closes the event feeds; from now on no request waits on this node. */
-    void leave() {
-        resigned = true;
+    private void stop() {
         participation.leave();
-        for (var group : groups.all()) {
-            group.state().topicWaiters().wakeAll();
-            group.state().feed().close();
-        }
-    }
-
-    void stop() {
-        participation.leave();
-        groupTicker.close();
-        groups.close();
-        peerClients.close();
-        disk.close(participation::close);
-        groups.closeFiles();
+        replicas.ticker().close();
+        replicas.groups().close();
+        peers.clients().close();
+        replicas.disk().close(participation::close);
+        replicas.groups().closeFiles();
         threads.shutdownNow();
     }
 }

@@ -16,7 +16,12 @@ import io.holdfast.core.Request;
 import io.holdfast.core.SessionId;
 import io.holdfast.core.Topic;
 import io.holdfast.raft.group.LocalGroup;
+import io.holdfast.raft.group.LocalNode;
+import io.holdfast.raft.health.NodeHealth;
 import io.holdfast.raft.log.ProposalBatcher;
+import io.holdfast.raft.membership.ClusterViews;
+import io.holdfast.raft.membership.CoordinationStatus;
+import io.holdfast.raft.membership.LinkSurvey;
 import io.holdfast.raft.membership.MetadataCopy;
 import io.holdfast.raft.ratis.PeerContacts;
 import io.holdfast.replica.RequestOutcome;
@@ -28,23 +33,23 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Provides access to the coordination group through the local replica, or the copy of a node without a vote. */
-final class RatisCoordinationGroup implements CoordinationGroup, SessionLeases {
-
-    private final RaftNode raftNode;
-    private final MetadataCopy copy;
-
-    RatisCoordinationGroup(RaftNode raftNode) {
-        this.raftNode = raftNode;
-        this.copy = raftNode.clusterMembership().metadataCopy();
-    }
+record RatisCoordinationGroup(
+        LocalNode local,
+        CoordinationStatus status,
+        MetadataCopy copy,
+        LinkSurvey links,
+        NodeHealth health,
+        ClusterViews views,
+        List<StateChangeLog> stateChangeLogs)
+        implements CoordinationGroup, SessionLeases {
 
     private LocalGroup coordination() {
         if (copy.isInUse()) {
             throw copy.redirection();
         }
-        var group = raftNode.group();
+        var group = local.openCoordination();
         if (group == null) {
-            throw new NoLeaderException(raftNode.clusterMembership().absence());
+            throw new NoLeaderException(status.absence());
         }
         return group;
     }
@@ -111,7 +116,7 @@ final class RatisCoordinationGroup implements CoordinationGroup, SessionLeases {
             var parked = pending.park(topic);
             var answer = ask(group, primitive, stateReader);
             long left = deadline - System.nanoTime();
-            if (left <= 0 || settled.test(answer) || raftNode.isLeaving()) {
+            if (left <= 0 || settled.test(answer) || local.isLeaving()) {
                 pending.leave(topic, parked);
                 return answer;
             }
@@ -146,56 +151,56 @@ final class RatisCoordinationGroup implements CoordinationGroup, SessionLeases {
 
     @Override
     public OptionalLong remainingMillis(SessionId session) {
-        var group = raftNode.group();
+        var group = local.openCoordination();
         return group == null ? OptionalLong.empty() : group.leaderTasks().remainingMillis(session);
     }
 
     @Override
     public boolean leads() {
-        var group = raftNode.group();
+        var group = local.openCoordination();
         return group != null && group.takesRequests();
     }
 
     @Override
     public @Nullable ClusterNode leader() {
-        return raftNode.leader();
+        return status.leader();
     }
 
     @Override
     public boolean hearsLeader() {
-        var group = raftNode.group();
+        var group = local.openCoordination();
         return group == null || copy.isInUse() || PeerContacts.hearsLeader(group.division());
     }
 
     @Override
     public @Nullable String leaderObstacle() {
-        return raftNode.clusterMembership().links().obstacle(GROUP);
+        return links.obstacle(GROUP);
     }
 
     @Override
     public @Nullable String isolation() {
-        var isolation = raftNode.clusterMembership().links().isolation();
-        return isolation == null ? raftNode.health().unreadiness() : isolation;
+        var isolation = links.isolation();
+        return isolation == null ? health.unreadiness() : isolation;
     }
 
     @Override
     public boolean isSpare() {
-        return raftNode.isSpare();
+        return local.isSpare();
     }
 
     @Override
     public boolean endsForwardedWaits() {
-        return copy.isInUse() && raftNode.isLeaving();
+        return copy.isInUse() && local.isLeaving();
     }
 
     @Override
     public String node() {
-        return raftNode.self().node();
+        return local.identity().node();
     }
 
     @Override
     public long leaderChanges(String group) {
-        return raftNode.stateChangeLogs().stream()
+        return stateChangeLogs.stream()
                 .filter(stateChangeLog -> stateChangeLog.group().equals(group))
                 .mapToLong(StateChangeLog::leaderChanges)
                 .sum();
@@ -203,17 +208,11 @@ final class RatisCoordinationGroup implements CoordinationGroup, SessionLeases {
 
     @Override
     public ClusterView view() {
-        return new ClusterView(
-                raftNode.self().node(),
-                raftNode.clusterId(),
-                raftNode.views(),
-                raftNode.clusterMembership().nodes(raftNode.group()),
-                raftNode.clusterMembership().nodeRegistry().assignedNodes(),
-                raftNode.clusterMembership().layout());
+        return views.cluster();
     }
 
     @Override
     public boolean respondsSlowly() {
-        return raftNode.health().respondsSlowly();
+        return health.respondsSlowly();
     }
 }

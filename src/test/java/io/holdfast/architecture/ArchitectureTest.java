@@ -49,6 +49,19 @@ class ArchitectureTest {
                 .check(Product.CLASSES);
     }
 
+    /** Any other class that held the node or one of its stages could reach every component through it. */
+    @Test
+    void onlyTheAssemblyUsesTheStagesOfANode() {
+        var stages = "RaftNode|ClusterMembership|PeerNetwork";
+        noClasses()
+                .that()
+                .haveNameNotMatching(".*\\.(RaftBeans|" + stages + ")(\\$.*)?")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching(".*\\.(" + stages + ")(\\$.*)?")
+                .check(Product.CLASSES);
+    }
+
     @Test
     void everyPackageIsDocumented() {
         assertThat(Sources.withoutDescription(Path.of("src/main/java"))).isEmpty();

@@ -300,6 +300,8 @@ final class AvailabilityHistory implements AutoCloseable {
         if (!onceBlocked.containsAll(cluster.running())) {
             var isBlocked = new AtomicBoolean(true);
             cluster.raftNode(leader)
+                    .parts()
+                    .services
                     .health()
                     .start(new NodeHealth.Sensors(
                             isBlocked::get, mock(NodeProbe.class), new AuditStatus() {}, new SyncTimer()));

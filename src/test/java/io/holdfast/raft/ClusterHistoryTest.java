@@ -102,7 +102,7 @@ class ClusterHistoryTest {
             case TRANSFER_LEADERSHIP -> whileWriting(leader, () -> cluster.transferLeadership(group, follower));
             case RESTART_LEADER ->
                 whileWriting(follower, () -> {
-                    new NodeLifecycle.Handover(cluster.raftNode(leader)).stop();
+                    cluster.raftNode(leader).parts().handover().stop();
                     cluster.stop(leader);
                 });
             case LOSE_LEADER -> whileWriting(follower, () -> cluster.stop(leader));

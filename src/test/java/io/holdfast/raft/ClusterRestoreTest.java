@@ -178,7 +178,7 @@ class ClusterRestoreTest {
             fill(old);
             Eventually.until(
                     () -> old.running().stream().anyMatch(node -> !hasAll(old, node)),
-                    () -> old.raftNode("n1").views().toString());
+                    () -> old.node("n1").view().toString());
             var asked = old.running().stream()
                     .filter(node -> !hasAll(old, node))
                     .findFirst()

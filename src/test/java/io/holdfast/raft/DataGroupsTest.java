@@ -161,7 +161,7 @@ class DataGroupsTest {
         try (var cluster = new LocalCluster(data, 3, GROUPS).startAll()) {
             awaitSpread(cluster);
             var ending = cluster.awaitLeader();
-            var handover = new NodeLifecycle.Handover(cluster.raftNode(ending));
+            var handover = cluster.raftNode(ending).parts().handover();
 
             Eventually.until(
                     () -> {
@@ -282,6 +282,7 @@ class DataGroupsTest {
     private static void awaitSpread(LocalCluster cluster) {
         var best = cluster.raftNode(cluster.running().getFirst())
                 .clusterMembership()
+                .successors()
                 .leaderSelection();
         Eventually.until(
                 () -> IntStream.range(0, GROUPS)

@@ -56,10 +56,7 @@ class DiskLimitTest {
     @BeforeEach
     void start() throws IOException {
         cluster = new LocalCluster(data, 3, List.of(LOCKS, STORE))
-                .prepare((node, raftNode) -> {
-                    var room = left.computeIfAbsent(node, _ -> new AtomicLong(AMPLE));
-                    raftNode.disk().measure(new DiskSpace(RESERVE, room::get));
-                })
+                .disks(node -> new DiskSpace(RESERVE, left.computeIfAbsent(node, _ -> new AtomicLong(AMPLE))::get))
                 .startAll();
         cluster.submit(new OpenSession(WORKER, "worker", 600_000, Map.of()));
         // A node that is not known to be alive counts as having no space.

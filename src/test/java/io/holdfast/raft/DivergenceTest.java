@@ -159,7 +159,7 @@ class DivergenceTest {
 
     private void awaitExit(String node) {
         Eventually.until(() -> cluster.exitCode(node) != null, () -> node + " has not ended: " + report(node));
-        assertThat(cluster.exitCode(node)).isEqualTo(NodeLifecycle.REBUILD);
+        assertThat(cluster.exitCode(node)).isEqualTo(ExitCheck.REBUILD);
     }
 
     /** Waits longer than a rebuild takes to begin. */
@@ -291,11 +291,11 @@ class DivergenceTest {
         victims.forEach(victim -> await(victim, ReplicaVerdict.DIVERGED));
         assertVerdictLasts(ReplicaVerdict.DIVERGED, "n1", "n2");
         for (var leader : List.of("n3", "n4", "n5")) {
-            var membership = cluster.raftNode(leader).clusterMembership();
+            var selection = cluster.raftNode(leader).clusterMembership().successors();
             var successor = LocalCluster.awaitValue(
                     () -> {
                         cluster.transferLeadership(0, leader);
-                        return membership.successors(replica(leader)).stream().findFirst();
+                        return selection.successors(replica(leader)).stream().findFirst();
                     },
                     () -> leader + " has no successor");
             assertThat(successor).isNotIn(victims);

@@ -107,12 +107,11 @@ class ForeignClusterTest {
         var peerDirectory = peerDirectory("n2");
         var messenger = new PeerMessenger(peerDirectory, peerClients, threads);
         messenger.receive(request -> request);
-        var desk = new PeerRequestDispatcher(null, _ -> null, peerDirectory, codec, messenger);
         var request = new Payload(new byte[] {7});
 
-        assertThat(desk.answer(new PeerRequest.ComponentMessage("n2", request)))
+        assertThat(messenger.deliver(new PeerRequest.ComponentMessage("n2", request)))
                 .isEqualTo(new PeerResponse.Carried(request));
-        assertThat(desk.answer(new PeerRequest.ComponentMessage("n3", request)))
+        assertThat(messenger.deliver(new PeerRequest.ComponentMessage("n3", request)))
                 .isEqualTo(new PeerResponse.Declined("this is n2, not n3"));
     }
 

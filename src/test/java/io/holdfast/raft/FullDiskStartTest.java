@@ -39,8 +39,7 @@ class FullDiskStartTest {
                 }
             }
             assertThat(leftovers).hasSize(8);
-            cluster.prepare((_, node) -> node.disk()
-                    .measure(new DiskSpace(RESERVE, () -> leftovers.stream().anyMatch(Files::exists) ? 0 : AMPLE)));
+            cluster.disks(_ -> new DiskSpace(RESERVE, () -> leftovers.stream().anyMatch(Files::exists) ? 0 : AMPLE));
 
             cluster.start("n1");
 

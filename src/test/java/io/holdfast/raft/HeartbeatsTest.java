@@ -58,7 +58,7 @@ class HeartbeatsTest {
     void heartbeatReplacesTheSeparateRequests() throws IOException {
         var peer = cluster.raftNode("n2");
         var status = new PeerResponse.Status(
-                peer.clusterMembership().pong(),
+                peer.pong(),
                 peer.clusterMembership().greetings().forHeartbeat(),
                 peer.memory().own(),
                 peer.verifier().latest());

@@ -4,6 +4,7 @@ import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.MembershipState;
 import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.cluster.NodeFigures;
 import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.NodeStatus;
 import io.holdfast.cluster.NotLeaderException;
@@ -22,12 +23,14 @@ import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.config.ClusterProperties;
 import io.holdfast.raft.config.ConsensusProperties;
 import io.holdfast.raft.config.GroupProperties;
+import io.holdfast.raft.config.MemoryProperties;
 import io.holdfast.raft.config.NodeProperties;
 import io.holdfast.raft.config.VerifyProperties;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerTls;
+import io.holdfast.raft.storage.DiskSpace;
 import io.holdfast.raft.storage.SnapshotTrigger;
 import io.holdfast.raft.transport.PeerAddress;
 import io.holdfast.testing.Eventually;
@@ -51,6 +54,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.springframework.util.unit.DataSize;
@@ -83,7 +87,10 @@ final class LocalCluster implements AutoCloseable {
     private ConsensusProperties tuning = SMALL;
     private VerifyProperties verify =
             new VerifyProperties(Duration.ofDays(1), VerifyProperties.DivergenceAction.REBUILD, false);
-    private BiConsumer<String, RaftNode> beforeStart = (_, _) -> {};
+    private BiConsumer<String, TestNode> beforeStart = (_, _) -> {};
+    private volatile ToLongFunction<String> stateBytesMax =
+            _ -> NodeRuntime.PROCESS.heapBytes() / 100 * MemoryProperties.PERCENT_DEFAULT;
+    private Function<String, DiskSpace> disks = _ -> null;
     private final List<String> members = new ArrayList<>();
     private final Map<String, String> joined = new LinkedHashMap<>();
     private final Map<String, NodeCommand.Locate> locations = new ConcurrentHashMap<>();
@@ -95,7 +102,7 @@ final class LocalCluster implements AutoCloseable {
     private List<String> discover = List.of();
     private List<String> contacts = List.of();
     private final PeerLinks links = new PeerLinks();
-    private final Map<String, RaftNode> nodes = Collections.synchronizedMap(new LinkedHashMap<>());
+    private final Map<String, TestNode> nodes = Collections.synchronizedMap(new LinkedHashMap<>());
     private final Map<String, NodeLifecycle> lives = new LinkedHashMap<>();
     private final Map<String, Integer> exits = new ConcurrentHashMap<>();
     private final int dataGroups;
@@ -192,8 +199,20 @@ final class LocalCluster implements AutoCloseable {
         return this;
     }
 
+    /** Sets the memory limit of each node's state, also on running nodes. */
+    LocalCluster memory(ToLongFunction<String> bytes) {
+        stateBytesMax = bytes;
+        return this;
+    }
+
+    /** Replaces the measurement of free space on nodes that are started after this call. */
+    LocalCluster disks(Function<String, DiskSpace> space) {
+        disks = space;
+        return this;
+    }
+
     /** Runs an action on each node before it is started. */
-    LocalCluster prepare(BiConsumer<String, RaftNode> preparation) {
+    LocalCluster prepare(BiConsumer<String, TestNode> preparation) {
         beforeStart = preparation;
         return this;
     }
@@ -233,7 +252,7 @@ final class LocalCluster implements AutoCloseable {
                 () -> running().stream()
                         .allMatch(node -> others(node).stream()
                                 .map(other -> raftNode(other).coordination().peer())
-                                .allMatch(raftNode(node).clusterMembership()::isAlive)),
+                                .allMatch(raftNode(node).clusterMembership().failureDetector()::isAlive)),
                 this::describe);
     }
 
@@ -441,7 +460,8 @@ final class LocalCluster implements AutoCloseable {
                 location.region(),
                 location.role());
         var process = NodeRuntime.PROCESS;
-        var runtime = new NodeRuntime(process.clock(), process.heapBytes(), links.socketsOf(node), process.exit());
+        var runtime = new NodeRuntime(
+                process.clock(), process.heapBytes(), links.socketsOf(node), code -> exits.put(node, code));
         var dependencies = new NodeSetup(
                 properties,
                 cluster,
@@ -454,14 +474,21 @@ final class LocalCluster implements AutoCloseable {
                 List.of(),
                 runtime,
                 new PeriodicScheduler());
-        var raftNode = new RaftNode(dependencies, tolerance);
+        var options = new RaftNode.Options(
+                "1.2-" + node,
+                new NodeFigures.Settings(false, List.of()),
+                () -> stateBytesMax.applyAsLong(node),
+                disks.apply(node),
+                tolerance);
+        var raftNode = new TestNode(
+                new RaftNode(dependencies, options), dependencies.members().self());
         beforeStart.accept(node, raftNode);
-        var life = new NodeLifecycle(raftNode, code -> exits.put(node, code));
+        var life = raftNode.parts().lifecycle();
         exits.remove(node);
         life.start();
         nodes.put(node, raftNode);
         lives.put(node, life);
-        return new RatisCoordinationGroup(raftNode);
+        return node(node);
     }
 
     Path data(String node) {
@@ -483,7 +510,7 @@ final class LocalCluster implements AutoCloseable {
 
     /** Stops the nodes together, without final snapshots, so that they must replay their logs. */
     void crash(Collection<String> victims) {
-        victims.forEach(node -> RaftCrash.prepare(raftNode(node)));
+        victims.forEach(node -> RaftCrash.prepare(raftNode(node).groups()));
         stop(victims);
     }
 
@@ -502,10 +529,10 @@ final class LocalCluster implements AutoCloseable {
     }
 
     RatisCoordinationGroup node(String node) {
-        return new RatisCoordinationGroup(nodes.get(node));
+        return nodes.get(node).parts().services.coordination();
     }
 
-    RaftNode raftNode(String node) {
+    TestNode raftNode(String node) {
         return nodes.get(node);
     }
 

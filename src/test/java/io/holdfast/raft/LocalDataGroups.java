@@ -24,8 +24,8 @@ public final class LocalDataGroups implements AutoCloseable {
         cluster = new LocalCluster(root, nodes, primitives)
                 // Tests read the leader's in-memory state, which an election after a short stall would reset.
                 .electingAfter(Duration.ofSeconds(1), Duration.ofSeconds(2))
-                .prepare((node, raftNode) ->
-                        tenant.moveIn(node, raftNode.ports(), raftNode.messenger(), raftNode.gates()));
+                .prepare((node, raftNode) -> tenant.moveIn(
+                        node, raftNode.ports(), raftNode.parts().peers.messenger(), raftNode.gates()));
     }
 
     public LocalDataGroups startAll() {

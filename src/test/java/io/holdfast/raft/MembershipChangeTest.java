@@ -63,7 +63,7 @@ class MembershipChangeTest {
             retire(cluster, "n4");
             awaitStanding(cluster, "n4", MembershipState.REMOVED);
             Eventually.until(
-                    () -> cluster.raftNode("n4").clusterMembership().absence().contains("was removed"),
+                    () -> cluster.raftNode("n4").absence().contains("was removed"),
                     () -> newcomer.view().toString());
 
             awaitGroupSize(cluster, cluster.awaitLeader(), 3);
@@ -121,7 +121,8 @@ class MembershipChangeTest {
             cluster.join("n4");
             awaitStanding(cluster, "n4", MembershipState.SPARE);
             var spare = cluster.raftNode("n4");
-            cluster.replica("n4", LocalCluster.COORDINATION).open(spare.ratisServer(), List.of());
+            cluster.replica("n4", LocalCluster.COORDINATION)
+                    .open(spare.parts().local.server(), List.of());
 
             cluster.join("n5");
 
@@ -142,7 +143,7 @@ class MembershipChangeTest {
 
             retire(cluster, leader);
             Eventually.until(
-                    () -> cluster.raftNode(leader).clusterMembership().absence().contains("was removed"),
+                    () -> cluster.raftNode(leader).absence().contains("was removed"),
                     () -> cluster.node(leader).view().toString());
 
             assertThat(cluster.awaitLeader()).isNotEqualTo(leader);
@@ -163,12 +164,12 @@ class MembershipChangeTest {
 
             var late = cluster.join("n4");
             Eventually.until(
-                    () -> cluster.raftNode("n4").clusterMembership().absence().contains("was removed"),
+                    () -> cluster.raftNode("n4").absence().contains("was removed"),
                     () -> late.view().toString());
             assertThat(cluster.exitCode("n4")).isNull();
             cluster.stop("n4");
             cluster.join("n4");
-            assertThat(cluster.raftNode("n4").clusterMembership().absence()).contains("was removed");
+            assertThat(cluster.raftNode("n4").absence()).contains("was removed");
 
             cluster.stop("n4");
             cluster.wipe("n4");
@@ -188,12 +189,8 @@ class MembershipChangeTest {
             awaitStanding(cluster, "n4", MembershipState.SPARE);
             Eventually.until(
                     () -> spare.leader() != null
-                            && cluster.raftNode("n4")
-                                    .clusterMembership()
-                                    .absence()
-                                    .contains("is a spare"),
-                    () -> cluster.raftNode("n4").clusterMembership().absence() + " "
-                            + spare.view().nodes());
+                            && cluster.raftNode("n4").absence().contains("is a spare"),
+                    () -> cluster.raftNode("n4").absence() + " " + spare.view().nodes());
             assertThat(cluster.leader().view().coordination().peers()).hasSize(3);
             assertThatThrownBy(() -> spare.read(LockPrimitive.LOCKS, (locks, now) -> locks.lockCount()))
                     .hasMessageContaining("is a spare");

@@ -59,8 +59,8 @@ class MemoryLimitTest {
 
     @BeforeEach
     void prepare() throws IOException {
-        cluster = new LocalCluster(data, 3, List.of(LOCKS, QUEUES))
-                .prepare((node, raftNode) -> raftNode.memory().allow(node.equals("n2") ? SMALL : 1L << 30));
+        cluster =
+                new LocalCluster(data, 3, List.of(LOCKS, QUEUES)).memory(node -> node.equals("n2") ? SMALL : 1L << 30);
     }
 
     private Request keyed(Command command) {

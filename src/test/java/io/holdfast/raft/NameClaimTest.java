@@ -165,7 +165,7 @@ class NameClaimTest {
         return LocalCluster.open(root.resolve("beside"), 0, 1).members(cluster);
     }
 
-    private static GreetingMessage greetingOf(RaftNode node) {
+    private static GreetingMessage greetingOf(TestNode node) {
         var probe = new GreetingMessage(
                 "test",
                 node.clusterId(),

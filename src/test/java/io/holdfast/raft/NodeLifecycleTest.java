@@ -1,88 +1,90 @@
 package io.holdfast.raft;
 
+import static io.holdfast.concurrent.PeriodicWork.HEALTH;
+import static io.holdfast.concurrent.PeriodicWork.HEARTBEATS;
+import static io.holdfast.concurrent.PeriodicWork.MEMORY;
+import static io.holdfast.concurrent.PeriodicWork.REBUILD;
+import static io.holdfast.concurrent.PeriodicWork.REGISTRY;
+import static io.holdfast.concurrent.PeriodicWork.VERIFICATION;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.ArgumentMatchers.anyLong;
-import static org.mockito.Mockito.doAnswer;
-import static org.mockito.Mockito.doThrow;
-import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.timeout;
-import static org.mockito.Mockito.verify;
-import static org.mockito.Mockito.when;
 
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.concurrent.PeriodicScheduler;
-import io.holdfast.raft.config.ConfigurationRefusedException;
-import io.holdfast.raft.group.MemoryLimit;
-import io.holdfast.raft.membership.ClusterMembership;
-import io.holdfast.raft.ratis.RatisServer;
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.BeforeEach;
+import io.holdfast.concurrent.PeriodicWork;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 class NodeLifecycleTest {
 
-    private final RaftNode node = mock(RaftNode.class);
-    private final ClusterMembership membership = mock(ClusterMembership.class);
-    private final Heartbeats heartbeats = mock(Heartbeats.class);
+    private static final Runnable FAILING = () -> {
+        throw new IllegalStateException("the log is closed");
+    };
 
-    @BeforeEach
-    void assemble() {
-        when(node.scheduler()).thenReturn(new PeriodicScheduler());
-        when(node.clusterMembership()).thenReturn(membership);
-        when(node.heartbeats()).thenReturn(heartbeats);
-    }
+    private final CountDownLatch rounds = new CountDownLatch(2);
 
-    @Test
-    void checkThatHangsDoesNotDelayHeartbeats() {
-        var server = mock(RatisServer.class);
-        when(node.ratisServer()).thenReturn(server);
-        doAnswer(_ -> new CompletableFuture<>().get()).when(membership).tick();
-        when(node.verifier()).thenAnswer(_ -> new CompletableFuture<>().get());
-        when(node.health()).thenThrow(new NoLeaderException("unreadable"));
-        var lifecycle = new NodeLifecycle(node, _ -> {});
-
+    private void assertRoundsComplete(BooleanSupplier hasEnded, Map<PeriodicWork, Runnable> work)
+            throws InterruptedException {
+        var lifecycle = new NodeLifecycle(() -> {}, () -> {}, new PeriodicScheduler(), hasEnded, work);
         lifecycle.start();
         try {
-            verify(heartbeats, timeout(30_000).atLeast(2)).tick(anyLong());
+            assertThat(rounds.await(30, TimeUnit.SECONDS)).isTrue();
         } finally {
             lifecycle.stop();
         }
     }
 
     @Test
-    void failingChecksDoNotPreventLaterOnes() {
-        var server = mock(RatisServer.class);
-        var memory = mock(MemoryLimit.class);
-        when(node.ratisServer()).thenReturn(server);
-        when(node.health()).thenThrow(new IllegalStateException("the log is closed"));
-        when(node.memory()).thenReturn(memory);
-        doThrow(new NoLeaderException("unreadable")).when(membership).tick();
-        when(node.sharedStorage()).thenThrow(new NoLeaderException("unreadable"));
-        when(node.verifier()).thenThrow(new IllegalStateException("the log is closed"));
-        var lifecycle = new NodeLifecycle(node, _ -> {});
+    void checkThatHangsDoesNotDelayHeartbeats() throws InterruptedException {
+        Runnable hanging = () -> LockSupport.parkNanos(TimeUnit.MINUTES.toNanos(1));
 
-        lifecycle.start();
-        try {
-            verify(memory, timeout(30_000).atLeastOnce()).tick();
-        } finally {
-            lifecycle.stop();
-        }
+        assertRoundsComplete(
+                () -> false,
+                Map.of(
+                        REGISTRY,
+                        hanging,
+                        VERIFICATION,
+                        hanging,
+                        REBUILD,
+                        hanging,
+                        HEALTH,
+                        FAILING,
+                        HEARTBEATS,
+                        rounds::countDown));
+    }
+
+    @Test
+    void failingChecksDoNotPreventLaterOnes() throws InterruptedException {
+        BooleanSupplier unreadable = () -> {
+            throw new NoLeaderException("unreadable");
+        };
+
+        assertRoundsComplete(
+                unreadable,
+                Map.of(
+                        REGISTRY,
+                        FAILING,
+                        HEALTH,
+                        FAILING,
+                        VERIFICATION,
+                        FAILING,
+                        REBUILD,
+                        FAILING,
+                        MEMORY,
+                        rounds::countDown));
     }
 
     /** Ratis closes a log after a failed write, and the checks that read it then fail. */
     @Test
-    void nodeExitsAlthoughItsOtherChecksFail() {
-        doThrow(new IllegalStateException("the log is closed")).when(membership).tick();
-        when(node.refusal()).thenReturn("this node must stop");
-        var exit = new CompletableFuture<Integer>();
-        var lifecycle = new NodeLifecycle(node, exit::complete);
+    void exitIsCheckedAlthoughOtherChecksFail() throws InterruptedException {
+        BooleanSupplier hasEnded = () -> {
+            rounds.countDown();
+            return false;
+        };
 
-        lifecycle.start();
-        try {
-            assertThat(exit).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(ConfigurationRefusedException.EXIT_CODE);
-        } finally {
-            lifecycle.stop();
-        }
+        assertRoundsComplete(hasEnded, Map.of(REGISTRY, FAILING));
     }
 }

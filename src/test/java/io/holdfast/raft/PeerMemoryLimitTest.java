@@ -21,7 +21,7 @@ class PeerMemoryLimitTest {
                     8080),
             List::of,
             () -> DiskSpace.Room.AMPLE,
-            1L << 30);
+            () -> 1L << 29);
 
     private boolean isFullAfter(PeerResponse.Capacity response) {
         memory.heard("n2", response);

@@ -108,9 +108,7 @@ class PeerSurveyTest {
 
     @Test
     void everyNodeReportsItsStatisticsUntilItStops(@TempDir Path data) throws IOException {
-        try (var cluster = LocalCluster.open(data, 3, 1)
-                .prepare((node, raftNode) -> raftNode.figures().version("1.2-" + node))
-                .startAll()) {
+        try (var cluster = LocalCluster.open(data, 3, 1).startAll()) {
             var replies = new HashMap<String, Reply>();
             Eventually.until(() -> {
                 replies.putAll(survey(cluster));
@@ -146,6 +144,6 @@ class PeerSurveyTest {
         var nodes = cluster.node("n1").view().nodes().stream()
                 .map(NodeStatus::member)
                 .toList();
-        return cluster.raftNode("n1").survey().ask(nodes);
+        return cluster.raftNode("n1").parts().services.survey().ask(nodes);
     }
 }

@@ -1,7 +1,9 @@
 package io.holdfast.raft;
 
+import io.holdfast.raft.group.LocalGroup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.LifeCycle.State;
 import org.springframework.beans.factory.BeanFactory;
@@ -13,14 +15,14 @@ public final class RaftCrash {
 
     /** @param disconnect closes the connections that the node has opened */
     public static void inject(BeanFactory node, Runnable disconnect) {
-        prepare(node.getBean(RaftNode.class));
+        prepare(node.getBean(RaftNode.class).local.groups());
         disconnect.run();
         node.getBean(NodeLifecycle.class).stop();
     }
 
     /** Closes the node's port, and makes its next stop omit the final snapshots. */
-    static void prepare(RaftNode node) {
-        for (var group : node.groups()) {
+    static void prepare(List<LocalGroup> groups) {
+        for (var group : groups) {
             var division = group.division();
             if (division != null) {
                 try {

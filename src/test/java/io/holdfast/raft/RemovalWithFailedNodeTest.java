@@ -112,8 +112,8 @@ class RemovalWithFailedNodeTest {
             // A leader admits no node that it cannot reach.
             cluster.running().forEach(node -> cluster.block(node, "n3", PeerLinks.Filter.REJECT));
             cluster.start("n3");
-            var waiting = cluster.raftNode("n3").clusterMembership();
-            Eventually.until(() -> waiting.nodeRegistry().row("n3") != null, waiting::absence);
+            var waiting = cluster.raftNode("n3");
+            Eventually.until(() -> waiting.clusterMembership().nodeRegistry().row("n3") != null, waiting::absence);
 
             retire(cluster, "n3");
             awaitStanding(cluster, "n3", MembershipState.REMOVED);

@@ -233,10 +233,7 @@ class ReplicaSubsetTest {
                 () -> isEven(cluster),
                 () -> cluster.running().stream()
                         .map(node -> node + " "
-                                + cluster.raftNode(node)
-                                        .clusterMembership()
-                                        .pong()
-                                        .led() + " "
+                                + cluster.raftNode(node).pong().led() + " "
                                 + cluster.node(node).view().groups().stream()
                                         .map(RaftGroupView::role)
                                         .toList())
@@ -277,7 +274,7 @@ class ReplicaSubsetTest {
     /** Returns the group's members as reported by its leader. */
     private static List<String> members(LocalCluster cluster, String name) {
         return cluster.running().stream()
-                .flatMap(node -> cluster.raftNode(node).clusterMembership().pong().led().stream())
+                .flatMap(node -> cluster.raftNode(node).pong().led().stream())
                 .filter(led -> led.group().equals(name))
                 .flatMap(led -> led.peers().stream())
                 .map(PeerDirectory::nodeOf)

@@ -58,7 +58,7 @@ class SlowStartTest {
     }
 
     /** Records the term in which the node became each group's leader, and whether the group could be queried then. */
-    private record RecordingGate(String group, RaftNode node, Map<String, String> terms) implements ProposalGate {
+    private record RecordingGate(String group, TestNode node, Map<String, String> terms) implements ProposalGate {
 
         @Override
         public @Nullable Pass admit(Request request, Payload note) {

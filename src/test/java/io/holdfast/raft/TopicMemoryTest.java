@@ -67,13 +67,13 @@ class TopicMemoryTest {
                     .mapToLong(each -> each.state().heapBytes())
                     .sum();
 
-            memory.allow(used * 100 / 87);
+            cluster.memory(_ -> used * 100 / 87);
             Eventually.until(memory::isFull);
             assertThat(publish(group, "paid", 1))
                     .returns(1, Publication::queues)
                     .returns(1, Publication::skipped);
 
-            memory.allow(used / 2);
+            cluster.memory(_ -> used / 2);
             Eventually.until(() -> memory.excessBytes(group.name(), 100) > 0);
             assertThat(publish(group, "viewed", 1).skipped()).isOne();
             Eventually.until(() -> isRejected(group));

@@ -79,7 +79,11 @@ class UpgradeAgreementTest {
         }
         var node = new NodeProperties("n1", null, "127.0.0.1", 0);
         return new UpgradeAgreement(
-                PeerDirectory.of(node, new ClusterProperties("test", all), 8080), peerClients, data, "edge"::equals);
+                PeerDirectory.of(node, new ClusterProperties("test", all), 8080),
+                peerClients,
+                data,
+                "edge"::equals,
+                new AtomicInteger(FeatureBound.FIRST));
     }
 
     private void ask(UpgradeAgreement agreement) {
@@ -241,7 +245,7 @@ class UpgradeAgreementTest {
 
     @Test
     void anAgreedLevelNoLongerRequiresAllNodesToBeUp() throws IOException {
-        var nodes = new HashMap<String, RaftNode>();
+        var nodes = new HashMap<String, TestNode>();
         try (var cluster = LocalCluster.open(data, 3, 0).prepare(nodes::put).startAll()) {
             Eventually.until(() -> nodes.values().stream()
                     .allMatch(node -> isCurrent(node.clusterMembership().features())));
@@ -278,7 +282,7 @@ class UpgradeAgreementTest {
                     .isEmpty());
             var clusterMembership = cluster.raftNode("n1").clusterMembership();
             for (int checks = 0; checks < 10; checks++) {
-                clusterMembership.tick();
+                clusterMembership.refresh().run();
                 pause();
             }
             assertThat(isCurrent(cluster, "n1")).isFalse();

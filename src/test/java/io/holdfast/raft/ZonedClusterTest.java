@@ -61,12 +61,18 @@ class ZonedClusterTest {
     private static void separateTwoBusyGroups(LocalCluster cluster) {
         var rates = Map.of("coordination", 1_000.0, "data-0", 1_000.0, "data-1", 0.0);
         var observed = cluster.raftNode(OBSERVER).clusterMembership();
-        var busy =
-                observed.leaderSelection().preferred(0, observed.nodeRegistry().assignedNodes("data-0"));
+        var busy = observed.successors()
+                .leaderSelection()
+                .preferred(0, observed.nodeRegistry().assignedNodes("data-0"));
         var membership = cluster.raftNode(busy).clusterMembership();
         var registry = membership.nodeRegistry();
         var monitor = new LeaderLoadMonitor(
-                busy, registry, membership.leaderHints(), membership::isAlive, membership.features(), () -> rates);
+                busy,
+                registry,
+                membership.leaderHints(),
+                membership.failureDetector()::isAlive,
+                membership.features(),
+                () -> rates);
         var clock = new AtomicLong();
         Eventually.until(
                 () -> {

@@ -1,14 +1,12 @@
 package io.holdfast.raft.group;
 
 import io.holdfast.cluster.NoRoomException;
-import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.core.Limit;
 import io.holdfast.core.Request;
 import io.holdfast.core.UsageReport;
 import io.holdfast.core.UsageSource;
-import io.holdfast.raft.config.ConsensusProperties;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.storage.DiskSpace;
 import io.holdfast.raft.storage.DiskSpace.Room;
@@ -16,11 +14,11 @@ import io.holdfast.raft.storage.LogBudget;
 import io.holdfast.raft.storage.SharedStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -46,58 +44,45 @@ public final class DiskLimit implements UsageSource {
     private static final Logger LOG = LoggerFactory.getLogger(DiskLimit.class);
 
     private final Path dataDir;
-    private volatile DiskSpace space;
+    private final DiskSpace space;
     private final LogBudget budget;
     private final SharedStorage sharedStorage;
     private final MetadataRepair files;
-    private final Supplier<MemoryLimit> memoryLimit;
+    private final MemoryLimit memoryLimit;
+    private final Supplier<List<LocalGroup>> groups;
+    private final Predicate<String> isAlive;
     private final PeriodicTask watch;
-    private Supplier<List<LocalGroup>> groups = List::of;
-    private Predicate<String> isAlive = _ -> false;
 
     /**
-     * @param dataDir an existing directory
      * @param memoryLimit has the capacities that the other nodes have reported
+     * @param groups this node's replicas
+     * @param isAlive whether another member is alive, by its peer id
      */
     public DiskLimit(
-            Path dataDir,
-            ConsensusProperties tuning,
+            NodeSetup setup,
+            DiskSpace space,
             LogBudget budget,
             SharedStorage sharedStorage,
-            Supplier<MemoryLimit> memoryLimit,
-            PeriodicScheduler scheduler) {
-        this.watch = scheduler.selfPaced(PeriodicWork.DISK_SPACE, this::tick);
-        this.dataDir = dataDir;
-        this.space = DiskSpace.of(tuning, dataDir.toFile().getTotalSpace(), () -> usable(dataDir));
+            MemoryLimit memoryLimit,
+            Supplier<List<LocalGroup>> groups,
+            Predicate<String> isAlive) {
+        this.dataDir = Objects.requireNonNull(setup.node().dataDir());
+        this.space = space;
         this.budget = budget;
         this.sharedStorage = sharedStorage;
         this.memoryLimit = memoryLimit;
+        this.groups = groups;
+        this.isAlive = isAlive;
         this.files = new MetadataRepair(dataDir, sharedStorage::failed);
-    }
-
-    private static long usable(Path directory) {
-        // Reads the mount table only to distinguish a full disk from an error.
-        long bytes = directory.toFile().getUsableSpace();
-        try {
-            return bytes > 0 ? bytes : Files.getFileStore(directory).getUsableSpace();
-        } catch (IOException e) {
-            // Writes to the directory fail with the same error, which is handled there.
-            LOG.debug("cannot determine the free space in {}", directory, e);
-            return Long.MAX_VALUE;
-        }
+        this.watch = setup.scheduler().selfPaced(PeriodicWork.DISK_SPACE, this::tick);
     }
 
     /**
      * Monitors the disk until this object is closed or the process exits; monitoring must continue while the node
      * shuts down for lack of space. Call this after leftover files are removed, because the first check may stop the
      * node.
-     *
-     * @param here this node's replicas
-     * @param there whether another member is alive, by its peer id
      */
-    public void start(Supplier<List<LocalGroup>> here, Predicate<String> there) {
-        groups = here;
-        isAlive = there;
+    public void start() {
         files.prepare();
         watch.start();
     }
@@ -119,11 +104,6 @@ public final class DiskLimit implements UsageSource {
             logRoom(now);
         }
         return Duration.ofMillis(pauseMillis());
-    }
-
-    /** Replaces the measurement of free space; must be called before the node starts. */
-    public void measure(DiskSpace other) {
-        space = other;
     }
 
     /** The free-space level of this node's disk. */
@@ -193,7 +173,7 @@ public final class DiskLimit implements UsageSource {
     }
 
     private Room roomOf(String peer) {
-        return isAlive.test(peer) ? memoryLimit.get().disk(PeerDirectory.nodeOf(peer)) : Room.NONE;
+        return isAlive.test(peer) ? memoryLimit.disk(PeerDirectory.nodeOf(peer)) : Room.NONE;
     }
 
     private UncheckedIOException full() {

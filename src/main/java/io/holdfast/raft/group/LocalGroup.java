@@ -35,7 +35,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -86,7 +85,7 @@ public final class LocalGroup implements AutoCloseable {
             GroupGates gates,
             MemoryLimit memory,
             DiskLimit disk,
-            Supplier<Reconfiguration> membershipChanges,
+            Reconfiguration membershipChanges,
             long heapBytes) {}
 
     LocalGroup(String name, RaftGroupId id, AppliedState state, Dependencies dependencies, Runnable onChange) {
@@ -124,7 +123,7 @@ public final class LocalGroup implements AutoCloseable {
                 this::whyNotLeader,
                 dependencies.requestTimeout());
         leaderTasks.attach(proposalBatcher);
-        this.membershipChanges = dependencies.membershipChanges().get();
+        this.membershipChanges = dependencies.membershipChanges();
         this.gates = dependencies.gates();
         this.room = new RoomCheck(this, dependencies);
         this.timePoll = new GroupTimePoll(this, dependencies.peerClients());

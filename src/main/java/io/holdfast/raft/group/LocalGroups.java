@@ -54,6 +54,7 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
             LocalGroup group, boolean isOnDisk, boolean isNew, long lastIndex, long term, List<RaftPeer> members) {}
 
     private final NodeSetup setup;
+    private final LocalNode node;
     private final DataDirectory data;
     private final SharedStorage sharedStorage;
     private final LogBudget budget;
@@ -63,16 +64,17 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
     private final Map<RaftGroupId, StateMachine> machines = new ConcurrentHashMap<>();
     private final Map<String, DurableIndex> durableIndexes = new ConcurrentHashMap<>();
     private final Map<ByteString, BooleanSupplier> returning = new ConcurrentHashMap<>();
-    private volatile List<LocalGroup> all = List.of();
 
     public LocalGroups(
             NodeSetup setup,
+            LocalNode node,
             DataDirectory data,
             SharedStorage sharedStorage,
             LogBudget budget,
             LocalGroup.Dependencies groupDependencies,
             Runnable onChange) {
         this.setup = setup;
+        this.node = node;
         this.data = data;
         this.sharedStorage = sharedStorage;
         this.budget = budget;
@@ -87,7 +89,7 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
     }
 
     private List<String> memberAddresses() {
-        return all.stream()
+        return all().stream()
                 .flatMap(group -> GroupLinks.others(group.division(), groupDependencies.peerClients()).stream())
                 .distinct()
                 .toList();
@@ -140,7 +142,7 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
             prepared.forEach(one -> one.group().close());
             throw e;
         }
-        all = prepared.stream().map(Prepared::group).toList();
+        node.replaceGroups(prepared.stream().map(Prepared::group).toList());
         return prepared;
     }
 
@@ -168,8 +170,8 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
 
     /** Undoes {@link #prepare(Identity)}; no group has been opened since. */
     public void forget() {
-        all.forEach(LocalGroup::close);
-        all = List.of();
+        all().forEach(LocalGroup::close);
+        node.replaceGroups(List.of());
         machines.clear();
         closeFiles();
         durableIndexes.clear();
@@ -226,7 +228,8 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
         durableIndexes.put(group.name(), durableIndex);
         data.deleteReplica(group.name(), group.id(), durableIndex, term, index);
         var replacement = make(group.name(), group.id(), durableIndex);
-        all = all.stream().map(one -> one == group ? replacement : one).toList();
+        node.replaceGroups(
+                all().stream().map(one -> one == group ? replacement : one).toList());
     }
 
     /** Opens a group on an empty disk, without members: the leader will send the configuration. */
@@ -257,7 +260,7 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
 
     @Override
     public long forcedIndex(ByteString id) {
-        for (var group : all) {
+        for (var group : all()) {
             if (group.id().toByteString().equals(id) && group.division() instanceof RaftServer.Division here) {
                 return durableIndex(group).forced(here.getRaftLog()::getFlushIndex);
             }
@@ -295,20 +298,15 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
     }
 
     public List<LocalGroup> all() {
-        return all;
+        return node.groups();
     }
 
     public @Nullable LocalGroup named(String name) {
-        for (var group : all) {
-            if (group.name().equals(name)) {
-                return group;
-            }
-        }
-        return null;
+        return node.group(name);
     }
 
     @Override
     public void close() {
-        all.forEach(LocalGroup::close);
+        all().forEach(LocalGroup::close);
     }
 }

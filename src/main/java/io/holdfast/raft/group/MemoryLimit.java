@@ -10,7 +10,6 @@ import io.holdfast.core.LimitConsumer;
 import io.holdfast.core.Request;
 import io.holdfast.core.UsageReport;
 import io.holdfast.core.UsageSource;
-import io.holdfast.raft.config.MemoryProperties;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.storage.DiskSpace;
@@ -23,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -52,11 +52,11 @@ public final class MemoryLimit implements StateMemory, UsageSource {
     private final PeerDirectory peerDirectory;
     private final Supplier<List<LocalGroup>> groups;
     private final Supplier<DiskSpace.Room> disk;
+    private final LongSupplier share;
     private final LongAdder refusals = new LongAdder();
     private final Map<String, Report> reports = new ConcurrentHashMap<>();
     private final HeapMeasurement heap = new HeapMeasurement();
     private final MemoryShares shares = new MemoryShares();
-    private volatile long share;
     private volatile long maxBytes;
     private volatile long usedBytes;
     private volatile List<PeerResponse.Capacity> capacities = List.of();
@@ -110,26 +110,18 @@ public final class MemoryLimit implements StateMemory, UsageSource {
     /**
      * @param groups this node's replicas
      * @param disk the room on this node's disk, which is reported to the others as well
+     * @param share the bytes of the heap that the state may use
      */
     public MemoryLimit(
             PeerDirectory peerDirectory,
             Supplier<List<LocalGroup>> groups,
             Supplier<DiskSpace.Room> disk,
-            long heapBytes) {
+            LongSupplier share) {
         this.peerDirectory = peerDirectory;
         this.groups = groups;
         this.disk = disk;
-        allow(maxBytesOf(heapBytes, MemoryProperties.PERCENT_DEFAULT));
-    }
-
-    public static long maxBytesOf(long heapBytes, int heapPercent) {
-        return heapBytes / 100 * heapPercent;
-    }
-
-    /** Sets the memory limit of the state; must be called before the node starts. */
-    public void allow(long bytes) {
-        share = bytes;
-        maxBytes = bytes;
+        this.share = share;
+        this.maxBytes = share.getAsLong();
     }
 
     /** Measures the state, and compares it with the capacity of each node; called about every second. */
@@ -139,7 +131,8 @@ public final class MemoryLimit implements StateMemory, UsageSource {
             sizes.put(group, group.state().heapBytes());
         }
         usedBytes = sizes.values().stream().mapToLong(Long::longValue).sum();
-        maxBytes = heap.stateBytesMax(usedBytes, share / GUARANTEED_DIVISOR, share);
+        long shareBytes = share.getAsLong();
+        maxBytes = heap.stateBytesMax(usedBytes, shareBytes / GUARANTEED_DIVISOR, shareBytes);
         var others = peerDirectory.others();
         reports.keySet().retainAll(others.stream().map(ClusterNode::node).collect(Collectors.toSet()));
 

@@ -9,7 +9,7 @@ import java.util.Set;
  * Decides when an impaired node offers its leadership, and for how long it declines to lead again. A new leader renews
  * all sessions, so transfers must become rarer until even the longest session can expire.
  */
-final class HandoverPolicy {
+public final class HandoverPolicy {
 
     private static final long NEVER = Long.MIN_VALUE / 2;
     private static final long RETRY_MILLIS_MIN = 1_000;
@@ -29,10 +29,11 @@ final class HandoverPolicy {
     private long declineMillis;
     private long declineUntilMillis = NEVER;
     private volatile boolean hasFailed;
+    private volatile boolean hasResigned;
     private volatile boolean withholdsConsent;
     private volatile boolean declinesLeadership;
 
-    HandoverPolicy(String self) {
+    public HandoverPolicy(String self) {
         this.self = self;
         this.overload = new OverloadHistory(self);
     }
@@ -85,13 +86,18 @@ final class HandoverPolicy {
         hasFailed = true;
     }
 
+    /** Makes the node decline leadership from now on, because it is stopping or was removed. */
+    public void resign() {
+        hasResigned = true;
+    }
+
     /** Whether the node declines even to work around a blocked link, because its fault is present or has recurred. */
-    boolean declinesLeadership() {
-        return declinesLeadership;
+    public boolean declinesLeadership() {
+        return hasResigned || declinesLeadership;
     }
 
     /** Whether the node refuses the transfers that need its consent, because it is impaired or was recently. */
-    boolean withholdsConsent() {
-        return withholdsConsent;
+    public boolean withholdsConsent() {
+        return hasResigned || withholdsConsent;
     }
 }

@@ -2,15 +2,19 @@ package io.holdfast.raft.health;
 
 import io.holdfast.cluster.AuditStatus;
 import io.holdfast.cluster.ClusterNode;
+import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.NodeProbe;
 import io.holdfast.cluster.Symptom.Cause;
 import io.holdfast.concurrent.PlatformThreads;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.diagnosis.Finding;
 import io.holdfast.raft.group.LocalGroup;
+import io.holdfast.raft.group.LocalNode;
+import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.group.ReplicationWatchdog;
-import io.holdfast.raft.membership.ClusterMembership;
 import io.holdfast.raft.membership.LeadershipTransfer;
+import io.holdfast.raft.membership.LinkSurvey;
+import io.holdfast.raft.membership.SuccessorSelection;
 import io.holdfast.raft.peer.LinkReport;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.RoundTrips;
@@ -18,7 +22,6 @@ import io.holdfast.raft.peer.ServiceReport;
 import io.holdfast.raft.peer.ServiceReport.Threads;
 import io.holdfast.raft.plan.TransferReason;
 import io.holdfast.raft.ratis.PeerContacts;
-import io.holdfast.raft.ratis.RatisServer;
 import io.holdfast.raft.storage.SyncTimer;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +30,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -52,8 +54,12 @@ public final class NodeHealth {
     private final String self;
     private final PeerDirectory directory;
     private final RoundTrips roundTrips;
-    private final ClusterMembership membership;
-    private final Supplier<@Nullable RatisServer> server;
+    private final LocalNode local;
+    private final LinkSurvey links;
+    private final FeatureLevel features;
+    private final NodeRegistry nodeRegistry;
+    private final SuccessorSelection successors;
+    private final LeadershipTransfer transfer;
     private final HandoverPolicy handover;
     private final RestartPolicy restart = new RestartPolicy();
     private final SessionExtension extension = new SessionExtension();
@@ -74,14 +80,23 @@ public final class NodeHealth {
     public NodeHealth(
             PeerDirectory directory,
             RoundTrips roundTrips,
-            ClusterMembership membership,
-            Supplier<@Nullable RatisServer> server) {
+            LocalNode local,
+            LinkSurvey links,
+            FeatureLevel features,
+            NodeRegistry nodeRegistry,
+            SuccessorSelection successors,
+            LeadershipTransfer transfer,
+            HandoverPolicy handover) {
         this.self = directory.self().node();
         this.directory = directory;
         this.roundTrips = roundTrips;
-        this.membership = membership;
-        this.server = server;
-        this.handover = new HandoverPolicy(self);
+        this.local = local;
+        this.links = links;
+        this.features = features;
+        this.nodeRegistry = nodeRegistry;
+        this.successors = successors;
+        this.transfer = transfer;
+        this.handover = handover;
     }
 
     /** Starts to measure, and to be probed. Called once the web server is running. */
@@ -96,28 +111,29 @@ public final class NodeHealth {
     /** Evaluates the last probes, and sends the next. Called every second, by the thread that calls {@link #check}. */
     public void probe(long nowMillis) {
         var measuring = measurement;
-        var ratis = server.get();
+        var ratis = local.server();
         if (measuring != null && ratis != null) {
-            var running = membership.links().reports(nowMillis);
+            var running = links.reports(nowMillis);
             measuring.round(probeTargets(running), running.getFirst().unreached(), ratis.hasLostThread(), nowMillis);
             publish(measuring.report());
         }
     }
 
     private void publish(ServiceReport own) {
-        membership.links().publish(membership.features().agreed() >= FeatureBound.SERVICE_REPORTS ? own : null);
+        links.publish(features.agreed() >= FeatureBound.SERVICE_REPORTS ? own : null);
     }
 
     /** Called four times a second by one thread, with a monotonic time. */
-    public void check(List<LocalGroup> groups, @Nullable ClusterNode leader, long nowMillis) {
+    public void check(@Nullable ClusterNode leader, long nowMillis) {
         long stepMillis = Math.min(nowMillis - checkedMillis, STEP_MILLIS_MAX);
         checkedMillis = nowMillis;
         var measuring = measurement;
         if (measuring == null) {
-            membership.links().publish(null);
+            links.publish(null);
             return;
         }
-        var reports = membership.links().serviceReports();
+        var groups = local.groups();
+        var reports = links.serviceReports();
         measuring.check(groups, reports.values(), stepMillis);
         var own = measuring.report();
         publish(own);
@@ -140,8 +156,8 @@ public final class NodeHealth {
         if (hasThreads) {
             restart.reset();
         }
-        isExitDue = !hasThreads
-                && restart.tick(members(groups), membership.links().reports(nowMillis), verdicts.keySet(), stepMillis);
+        isExitDue =
+                !hasThreads && restart.tick(members(groups), links.reports(nowMillis), verdicts.keySet(), stepMillis);
     }
 
     private void rememberExits(Set<String> running) {
@@ -166,9 +182,8 @@ public final class NodeHealth {
 
     /** Only pairs that include a voter are probed, so that the cost is linear in the number of nodes. */
     private List<LinkReport> probeTargets(List<LinkReport> running) {
-        var voters = membership.nodeRegistry().currentVoters().stream()
-                .map(PeerDirectory::nodeOf)
-                .toList();
+        var voters =
+                nodeRegistry.currentVoters().stream().map(PeerDirectory::nodeOf).toList();
         return running.stream()
                 .filter(report ->
                         !report.node().equals(self) && (voters.contains(self) || voters.contains(report.node())))
@@ -179,12 +194,10 @@ public final class NodeHealth {
         var before = verdicts.get(self);
         var own = found.get(self);
         verdicts = found;
-        membership
-                .links()
-                .markSlow(found.entrySet().stream()
-                        .filter(verdict -> verdict.getValue().isLate())
-                        .map(Map.Entry::getKey)
-                        .collect(Collectors.toSet()));
+        links.markSlow(found.entrySet().stream()
+                .filter(verdict -> verdict.getValue().isLate())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet()));
         if (own != null && (before == null || before.cause() != own.cause())) {
             LOG.warn("service=IMPAIRED cause={}: {}", own.cause(), own.describe(self));
         } else if (own == null && before != null) {
@@ -194,16 +207,15 @@ public final class NodeHealth {
     }
 
     private void handOver(LocalGroup group, ServiceMeasurement measuring, boolean lacksCpu) {
-        if (lacksCpu && mayStepDown(group) && (!handover.isRecurrence() || membership.hasWillingSuccessor(group))) {
+        if (lacksCpu && mayStepDown(group) && (!handover.isRecurrence() || successors.hasWillingSuccessor(group))) {
             stepDown(group);
             return;
         }
         var cause = Objects.requireNonNull(verdicts.get(self)).cause();
         // With a stalled disk, this node cannot store its vote for a successor.
         if (cause != Cause.STALLED_DISK || isMajorityAhead(group, measuring)) {
-            var unused = membership
-                    .leadershipTransfer()
-                    .start(group, reasonFor(cause), peer -> !verdicts.containsKey(PeerDirectory.nodeOf(peer)))
+            var unused = transfer.start(
+                            group, reasonFor(cause), peer -> !verdicts.containsKey(PeerDirectory.nodeOf(peer)))
                     .thenAccept(outcome -> {
                         if (outcome == LeadershipTransfer.Outcome.FAILED) {
                             handover.onFailure();
@@ -223,7 +235,7 @@ public final class NodeHealth {
     }
 
     private boolean mayStepDown(LocalGroup group) {
-        return !abandonedGroups.contains(group.name()) && membership.hasElectableSuccessor(group);
+        return !abandonedGroups.contains(group.name()) && successors.hasElectableSuccessor(group);
     }
 
     /**
@@ -235,7 +247,7 @@ public final class NodeHealth {
         abandonedGroups.add(group.name());
         PlatformThreads.start("step-down", () -> {
             try {
-                Objects.requireNonNull(server.get()).stepDown(group.id(), STEP_DOWN_MILLIS);
+                Objects.requireNonNull(local.server()).stepDown(group.id(), STEP_DOWN_MILLIS);
                 // Not earlier, because logging takes a throttled process hundreds of milliseconds.
                 LOG.warn("leadership group={} is given up, because it cannot be handed over", group.name());
             } catch (RuntimeException e) {
@@ -259,16 +271,6 @@ public final class NodeHealth {
                         contact.millis() < ReplicationWatchdog.CONTACT_MILLIS_MAX && contact.matchIndex() >= needed)
                 .count();
         return 2 * ahead > here.getRaftConf().getCurrentPeers().size();
-    }
-
-    /** See {@link HandoverPolicy#withholdsConsent}. */
-    public boolean withholdsConsent() {
-        return handover.withholdsConsent();
-    }
-
-    /** See {@link HandoverPolicy#declinesLeadership}. */
-    public boolean declinesLeadership() {
-        return handover.declinesLeadership();
     }
 
     /** See {@link RestartPolicy}. */

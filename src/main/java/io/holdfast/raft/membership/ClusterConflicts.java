@@ -4,11 +4,11 @@ import io.holdfast.diagnosis.Finding;
 import io.holdfast.diagnosis.FindingCode;
 import io.holdfast.diagnosis.FindingSubject;
 import io.holdfast.raft.config.ClusterProperties;
+import io.holdfast.raft.group.LocalNode;
 import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.peer.GreetingMessage;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.store.AtomicFile;
-import io.holdfast.store.Identity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -20,8 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeer;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +41,7 @@ public final class ClusterConflicts {
 
     private final ClusterProperties cluster;
     private final PeerDirectory peerDirectory;
-    private final Supplier<Identity> identity;
-    private final Consumer<String> onRefused;
+    private final LocalNode local;
 
     /** Holds the refusal, so that a restart does not serve the second cluster again. */
     private final Path marker;
@@ -57,11 +54,10 @@ public final class ClusterConflicts {
 
     private volatile String restoredFrom = "";
 
-    ClusterConflicts(NodeSetup setup, MembershipMaintenance.Node node) {
+    ClusterConflicts(NodeSetup setup, LocalNode local) {
         this.cluster = setup.cluster();
         this.peerDirectory = setup.members();
-        this.identity = node.identity();
-        this.onRefused = node.onRefused();
+        this.local = local;
         this.marker = Objects.requireNonNull(setup.node().dataDir()).resolve("second-cluster");
     }
 
@@ -127,7 +123,7 @@ public final class ClusterConflicts {
     /** Records whether a known node belongs to another cluster. */
     void observe(GreetingMessage other) {
         var known = peerDirectory.node(other.node());
-        if (other.clusterId().equals(identity.get().clusterId())) {
+        if (other.clusterId().equals(local.identity().clusterId())) {
             errors.remove(other.node());
         } else if (known != null
                 && !known.equals(peerDirectory.self())
@@ -153,7 +149,7 @@ public final class ClusterConflicts {
 
     /** Makes this node stop if the other one, which has responded at its own address, prevails. */
     void decide(GreetingMessage other, Collection<RaftPeer> voters) {
-        var self = identity.get();
+        var self = local.identity();
         if (other.clusterId().equals(self.clusterId()) || !other.cluster().equals(cluster.name())) {
             return;
         }
@@ -176,7 +172,7 @@ public final class ClusterConflicts {
 
     /** Makes this node stop if it is the only founder and voter, and has not restored the other cluster. */
     void yieldIfAlone(String otherClusterId, String address, List<String> voters) {
-        var self = identity.get();
+        var self = local.identity();
         if (self.founders().size() == 1
                 && voters.equals(List.of(self.node()))
                 && !otherClusterId.equals(restoredFrom)) {
@@ -201,11 +197,11 @@ public final class ClusterConflicts {
         } catch (IOException e) {
             LOG.warn("cannot write {}: {}", marker, e.toString());
         }
-        onRefused.accept(reason);
+        local.refuse(reason);
     }
 
     /** The property with which this node finds a cluster at these addresses; {@code join} needs a list of one member. */
-    String joinSetting(List<String> addresses) {
+    public String joinSetting(List<String> addresses) {
         return "holdfast.cluster." + (cluster.members().size() == 1 ? "join=" : "discover=")
                 + String.join(",", addresses);
     }

@@ -129,6 +129,19 @@ public final class FailureDetector {
         }
     }
 
+    /** Whether the peer is the current one of its node, and the node is alive. */
+    public boolean isAlive(String peer) {
+        var other = peerDirectory.node(PeerDirectory.nodeOf(peer));
+        return other != null
+                && other.peer().equals(peer)
+                && !other.node().equals(peerDirectory.self().node())
+                && state(other.node()) == PeerState.ALIVE;
+    }
+
+    boolean areAllAlive() {
+        return peerDirectory.others().stream().map(ClusterNode::peer).allMatch(this::isAlive);
+    }
+
     public PeerState state(String node) {
         return state(node, now);
     }

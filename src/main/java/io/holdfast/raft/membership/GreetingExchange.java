@@ -5,6 +5,7 @@ import io.holdfast.core.FeatureBound;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
+import io.holdfast.raft.group.LocalNode;
 import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.group.RaftGroupStatuses;
 import io.holdfast.raft.peer.GreetingMessage;
@@ -23,8 +24,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,8 +50,7 @@ public final class GreetingExchange {
     private final String clusterName;
     private final PeerDirectory peerDirectory;
     private final PeerClients peerClients;
-    private final Supplier<Identity> identity;
-    private final Consumer<String> onRefused;
+    private final LocalNode local;
     private final ClusterConflicts conflicts;
     private final LinkSurvey links;
     private final NameClaims claims;
@@ -79,15 +77,14 @@ public final class GreetingExchange {
     GreetingExchange(
             NodeSetup setup,
             PeerClients peerClients,
-            MembershipMaintenance.Node node,
+            LocalNode local,
             ClusterConflicts conflicts,
             LinkSurvey links,
             NameClaims claims) {
         this.clusterName = setup.cluster().name();
         this.peerDirectory = setup.members();
         this.peerClients = peerClients;
-        this.identity = node.identity();
-        this.onRefused = node.onRefused();
+        this.local = local;
         this.conflicts = conflicts;
         this.links = links;
         this.claims = claims;
@@ -112,7 +109,7 @@ public final class GreetingExchange {
 
     /** Whether the peer is this node's own, or the one that it replaces. */
     boolean isOwnOrPredecessor(String peer) {
-        return peer.equals(identity.get().peer()) || peer.equals(predecessor);
+        return peer.equals(local.identity().peer()) || peer.equals(predecessor);
     }
 
     /**
@@ -157,9 +154,9 @@ public final class GreetingExchange {
                 .filter(address -> !greetedByHeartbeat.contains(address))
                 .toList();
         greetedByHeartbeat.clear();
-        if (!remaining.isEmpty() && !identity.get().removed()) {
+        if (!remaining.isEmpty() && !local.identity().removed()) {
             var voters = here == null ? List.<RaftPeer>of() : here.getRaftConf().getCurrentPeers();
-            var unused = new Round(own(identity.get()), voters, false).greetAll(remaining);
+            var unused = new Round(own(local.identity()), voters, false).greetAll(remaining);
         }
     }
 
@@ -169,7 +166,7 @@ public final class GreetingExchange {
 
     /** This node's greeting; null if it claims no name in a cluster. */
     public @Nullable GreetingMessage forHeartbeat() {
-        var self = identity.get();
+        var self = local.identity();
         return claimsName(self) ? own(self) : null;
     }
 
@@ -179,7 +176,7 @@ public final class GreetingExchange {
 
     /** Returns this node's greeting; null if the sender's claim has yet to be judged, which may block. */
     public @Nullable GreetingMessage answerHeartbeat(@Nullable GreetingMessage theirs) {
-        var self = identity.get();
+        var self = local.identity();
         if (theirs == null || !claimsName(self) || !claims.isHolder(theirs)) {
             return null;
         }
@@ -245,7 +242,7 @@ public final class GreetingExchange {
             if (response instanceof PeerResponse.NameTaken taken) {
                 onNameTaken(taken);
             } else if (response instanceof PeerResponse.Greeted(var theirs)
-                    && !identity.get().clusterId().isEmpty()) {
+                    && !local.identity().clusterId().isEmpty()) {
                 var unused = receive(theirs, () -> evidence.answered(theirs.peer(), startNanos));
                 // A host name may still resolve to an IP address that another node has taken over.
                 if (theirs.address().equals(address)) {
@@ -278,14 +275,14 @@ public final class GreetingExchange {
                 .thenAccept(response -> {
                     if (response instanceof PeerResponse.Features theirs
                             && theirs.level() < FeatureBound.LINK_REPORTS) {
-                        onRefused.accept(theirs.node() + " at " + address + ' ' + OUTDATED);
+                        local.refuse(theirs.node() + " at " + address + ' ' + OUTDATED);
                     }
                 });
     }
 
     private void yieldTo(String address) {
         isDisplaced = true;
-        onRefused.accept(("%1$s is already running at %2$s, and a name belongs to one process. To add a node, set an"
+        local.refuse(("%1$s is already running at %2$s, and a name belongs to one process. To add a node, set an"
                         + " unused holdfast.node.id and use an empty data directory. To move or replace %1$s,"
                         + " stop the other process first")
                 .formatted(peerDirectory.self().node(), address));
@@ -297,7 +294,7 @@ public final class GreetingExchange {
 
     /** Answers {@link PeerRequest.Greet}. Blocks only if a new process claims a known name. */
     public PeerResponse answer(GreetingMessage theirs) {
-        var self = identity.get();
+        var self = local.identity();
         if (theirs.process() == null) {
             return new PeerResponse.Declined("the sender " + OUTDATED);
         }
@@ -313,7 +310,7 @@ public final class GreetingExchange {
 
     /** The result is the rejection of the sender's claim to its name; null if there is none. */
     private CompletableFuture<PeerResponse.@Nullable NameTaken> receive(GreetingMessage theirs, Runnable onAccepted) {
-        var self = identity.get();
+        var self = local.identity();
         conflicts.observe(theirs);
         if (!theirs.clusterId().equals(self.clusterId())) {
             return CompletableFuture.completedFuture(null);
@@ -343,7 +340,7 @@ public final class GreetingExchange {
     }
 
     private CompletableFuture<@Nullable GreetingMessage> probe(String address) {
-        var self = identity.get();
+        var self = local.identity();
         return send(address, own(self, true, List.of()), PROBE_MILLIS)
                 .<@Nullable GreetingMessage>handle((response, _) -> response instanceof PeerResponse.Greeted(var theirs)
                                 && theirs.clusterId().equals(self.clusterId())
@@ -397,7 +394,7 @@ public final class GreetingExchange {
 
     /** See {@link MembershipOperations#confirmMajority}. */
     boolean confirmMajority(List<String> peers) {
-        return evidence.awaitMajority(identity.get().peer(), peers, System.nanoTime());
+        return evidence.awaitMajority(local.identity().peer(), peers, System.nanoTime());
     }
 
     private static long nowMillis() {

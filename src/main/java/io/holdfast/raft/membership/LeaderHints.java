@@ -66,7 +66,7 @@ public final class LeaderHints {
     }
 
     /** Those of the groups that this node leads, as reported to other nodes. */
-    static List<Led> own(Collection<LocalGroup> groups) {
+    public static List<Led> own(Collection<LocalGroup> groups) {
         return groups.stream()
                 .filter(LocalGroup::leads)
                 .map(LeaderHints::led)

@@ -3,17 +3,13 @@ package io.holdfast.raft.membership;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.nodes.NodeRecord.Status;
 import io.holdfast.raft.group.LocalGroup;
+import io.holdfast.raft.group.LocalNode;
 import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.group.RaftGroupStatuses;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
-import io.holdfast.store.Identity;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,55 +24,41 @@ public final class MembershipMaintenance {
     private static final long ANNOUNCE_MILLIS = 5_000;
     private static final Logger LOG = LoggerFactory.getLogger(MembershipMaintenance.class);
 
-    /**
-     * This node.
-     *
-     * @param onRemoved is run when the cluster has removed the node
-     * @param onRefused receives the reason for which the node must exit
-     * @param declinesLeadership whether the node is stopping, is impaired, or was so repeatedly
-     */
-    public record Node(
-            Supplier<Identity> identity,
-            Runnable onRemoved,
-            Consumer<String> onRefused,
-            BooleanSupplier declinesLeadership) {}
-
-    private final Node node;
-    private final MetadataCopy metadataCopy;
+    private final LocalNode local;
     private final PeerDirectory peerDirectory;
-    private final NodeRegistry nodeRegistry;
-    private final ClusterBootstrap clusterBootstrap;
     private final PeerClients peerClients;
+    private final ClusterBootstrap clusterBootstrap;
+    private final NodeRegistry nodeRegistry;
+    private final MetadataCopy metadataCopy;
     private final GreetingExchange greetings;
-    private final Supplier<List<LocalGroup>> groups;
+    private final Runnable onRemoved;
     private final AtomicBoolean announcing = new AtomicBoolean();
     private final AtomicBoolean asking = new AtomicBoolean();
     private long leaderSeenMillis = Long.MIN_VALUE;
     private long askedMillis = Long.MIN_VALUE / 2;
 
-    /** The components used to observe and contact other nodes. */
-    record Dependencies(
-            PeerDirectory members,
-            NodeRegistry nodeRegistry,
-            ClusterBootstrap clusterBootstrap,
+    /** @param onRemoved is run when the cluster has removed the node */
+    public MembershipMaintenance(
+            LocalNode local,
+            PeerDirectory peerDirectory,
             PeerClients peerClients,
-
+            ClusterBootstrap clusterBootstrap,
+            NodeRegistry nodeRegistry,
             MetadataCopy metadataCopy,
-            GreetingExchange greetings) {}
-
-    MembershipMaintenance(Node node, Dependencies context, Supplier<List<LocalGroup>> groups) {
-        this.node = node;
-        this.metadataCopy = context.metadataCopy();
-        this.peerDirectory = context.members();
-        this.nodeRegistry = context.nodeRegistry();
-        this.clusterBootstrap = context.clusterBootstrap();
-        this.peerClients = context.peerClients();
-        this.greetings = context.greetings();
-        this.groups = groups;
+            GreetingExchange greetings,
+            Runnable onRemoved) {
+        this.local = local;
+        this.peerDirectory = peerDirectory;
+        this.peerClients = peerClients;
+        this.clusterBootstrap = clusterBootstrap;
+        this.nodeRegistry = nodeRegistry;
+        this.metadataCopy = metadataCopy;
+        this.greetings = greetings;
+        this.onRemoved = onRemoved;
     }
 
     /** Runs the due tasks; called about every second with a monotonic time. */
-    void tick(LocalGroup coordination, long nowMillis) {
+    public void tick(LocalGroup coordination, long nowMillis) {
         if (!nodeRegistry.hasRegistry()) {
             return;
         }
@@ -105,7 +87,7 @@ public final class MembershipMaintenance {
      * the entry.
      */
     private void announce(LocalGroup coordination) {
-        var place = peerDirectory.place(node.identity().get().peer());
+        var place = peerDirectory.place(local.identity().peer());
         var row = nodeRegistry.row(place.node());
         var leader = coordination.leader();
         boolean isKnown = row != null && (row.place().equals(place) || row.isLeaving());
@@ -135,18 +117,25 @@ public final class MembershipMaintenance {
         });
     }
 
+    /** Whether this node is being removed or has been removed; queries other nodes if it has no record of that. */
+    public boolean isBeingRemoved() {
+        return local.identity().removed()
+                || nodeRegistry.isLeaving(local.identity().node())
+                || askOtherNodes();
+    }
+
     /**
      * Queries the reachable nodes for their view of the cluster and of this node.
      *
      * @return whether one of them reports that this node is being removed, or was
      */
-    boolean askOtherNodes() {
-        var self = node.identity().get();
+    private boolean askOtherNodes() {
+        var self = local.identity();
         var answers = clusterBootstrap.introductions(self).values();
         // A spare may have opened its replica for a place that another node then took. No leader updates that replica.
         boolean lacksRegistry = metadataCopy.isInUse()
                 ? metadataCopy.recent() == null
-                : groups.get().stream().limit(1).noneMatch(LocalGroup::isMember);
+                : local.groups().stream().limit(1).noneMatch(LocalGroup::isMember);
         if (lacksRegistry) {
             nodeRegistry.heard(ClusterBootstrap.latestNodes(answers, self.clusterId()));
         }
@@ -156,7 +145,7 @@ public final class MembershipMaintenance {
                 .filter(row -> row.isLeaving() && greetings.isOwnOrPredecessor(row.peer()))
                 .toList();
         if (removals.stream().anyMatch(row -> row.standing() == Status.REMOVED)) {
-            node.onRemoved().run();
+            onRemoved.run();
         }
         return !removals.isEmpty();
     }

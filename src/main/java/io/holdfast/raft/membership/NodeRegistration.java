@@ -54,7 +54,7 @@ public final class NodeRegistration {
     }
 
     /** A voter registers whenever the registry differs, any other node once after its start. Called every second. */
-    void tick(LocalGroup coordination) {
+    public void tick(LocalGroup coordination) {
         boolean isDone = coordination.isMember() ? nodeRegistry.has(location) : confirmed;
         boolean isLeaving =
                 identity.get().removed() || (coordination.isMember() && nodeRegistry.isLeaving(location.node()));

@@ -67,8 +67,17 @@ public final class PeerMessenger implements NodeMessenger, NodeChannels {
         answers = all;
     }
 
-    /** Answers a message from another node with the registered handler. */
-    public Payload answer(Payload request) {
+    /**
+     * Delivers a message addressed to this node. Messages for other nodes are declined, because a response could
+     * falsely confirm an action of that node, such as dropping a cached copy.
+     */
+    public PeerResponse deliver(PeerRequest.ComponentMessage message) {
+        return message.node().equals(self())
+                ? new PeerResponse.Carried(answer(message.payload()))
+                : new PeerResponse.Declined("this is " + self() + ", not " + message.node());
+    }
+
+    private Payload answer(Payload request) {
         var all = request.isEmpty() || request.bytes()[0] >= 0 ? answers : channels.get(request.bytes()[0]);
         if (all == null) {
             throw new IllegalStateException("no handler is registered");

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,7 +52,7 @@ public final class UpgradeAgreement implements FeatureLevel {
     private final Map<String, Integer> unanswered = new ConcurrentHashMap<>();
 
     /** The level that has been confirmed since this node started. */
-    private volatile int agreed = FeatureBound.FIRST;
+    private final AtomicInteger confirmed;
 
     /** The feature level stored on disk. */
     private volatile int recorded;
@@ -62,8 +63,14 @@ public final class UpgradeAgreement implements FeatureLevel {
     /** Whether all nodes have answered or are down, or another node's result was adopted instead. */
     private volatile boolean hasPolled;
 
+    /** @param confirmed receives the agreed level, which the codec of the {@code peerClients} also reads */
     public UpgradeAgreement(
-            PeerDirectory peerDirectory, PeerClients peerClients, Path dataDir, Predicate<String> isEdge) {
+            PeerDirectory peerDirectory,
+            PeerClients peerClients,
+            Path dataDir,
+            Predicate<String> isEdge,
+            AtomicInteger confirmed) {
+        this.confirmed = confirmed;
         this.isEdge = isEdge;
         this.peerDirectory = peerDirectory;
         this.peerClients = peerClients;
@@ -85,22 +92,22 @@ public final class UpgradeAgreement implements FeatureLevel {
 
     @Override
     public int agreed() {
-        return agreed;
+        return confirmed.get();
     }
 
     /** Whether this node is still verifying the level recorded on disk, which takes a moment after it has a leader. */
     public boolean isUndecided() {
-        return recorded > agreed;
+        return recorded > agreed();
     }
 
     @Override
     public boolean isPending() {
-        return agreed < FeatureBound.CURRENT && (isUndecided() || !hasPolled);
+        return agreed() < FeatureBound.CURRENT && (isUndecided() || !hasPolled);
     }
 
     /** The agreed level as this node reports it to others; {@link #UNDECIDED} until it is confirmed. */
     public int reported() {
-        return agreed < FeatureBound.CURRENT && (isUndecided() || !complete) ? UNDECIDED : agreed;
+        return agreed() < FeatureBound.CURRENT && (isUndecided() || !complete) ? UNDECIDED : agreed();
     }
 
     /**
@@ -109,7 +116,7 @@ public final class UpgradeAgreement implements FeatureLevel {
      * @param isComplete whether this node knows all nodes of its cluster
      */
     public void tick(boolean isComplete) {
-        if (agreed == FeatureBound.CURRENT) {
+        if (agreed() == FeatureBound.CURRENT) {
             return;
         }
         complete = isComplete;
@@ -126,12 +133,12 @@ public final class UpgradeAgreement implements FeatureLevel {
                     .min()
                     .orElse(FeatureBound.CURRENT));
         }
-        if (agreed > FeatureBound.FIRST
+        if (agreed() > FeatureBound.FIRST
                 || (isComplete
                         && others.stream().allMatch(other -> heard.containsKey(other.node()) || isDown(other)))) {
             hasPolled = true;
         }
-        if (agreed < FeatureBound.CURRENT) {
+        if (agreed() < FeatureBound.CURRENT) {
             others.forEach(this::ask);
         }
     }
@@ -153,8 +160,8 @@ public final class UpgradeAgreement implements FeatureLevel {
 
     private void raiseTo(int level) {
         int readable = Math.min(level, FeatureBound.CURRENT);
-        if (readable > agreed) {
-            agreed = readable;
+        if (readable > agreed()) {
+            confirmed.set(readable);
             if (readable > recorded) {
                 record(readable);
             }
@@ -164,7 +171,7 @@ public final class UpgradeAgreement implements FeatureLevel {
 
     /** Lowers the recorded level if a node supports only a lower one, or reports that another node does. */
     private void checkRecord(PeerResponse.Features answer) {
-        int level = Math.max(agreed, answer.agreed() == UNDECIDED ? answer.level() : answer.agreed());
+        int level = Math.max(agreed(), answer.agreed() == UNDECIDED ? answer.level() : answer.agreed());
         if (level < recorded) {
             LOG.info(
                     "node {} does not confirm that all nodes support feature level {}: querying all nodes again",

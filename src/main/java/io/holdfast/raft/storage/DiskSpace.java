@@ -1,7 +1,12 @@
 package io.holdfast.raft.storage;
 
 import io.holdfast.raft.config.ConsensusProperties;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * How much space is left on the volume of the data directory. The reserve is used up in steps, because a node has to
@@ -28,6 +33,8 @@ public final class DiskSpace {
     private static final int SCARCE_PART = 2;
     private static final int NONE_PART = 8;
 
+    private static final Logger LOG = LoggerFactory.getLogger(DiskSpace.class);
+
     private final long reserve;
     private final LongSupplier usable;
     private volatile Room room = Room.AMPLE;
@@ -47,6 +54,19 @@ public final class DiskSpace {
         var configured = tuning.diskReserve();
         long usual = volumeBytes <= 0 ? 0 : Math.min(DEFAULT_RESERVE, volumeBytes / VOLUME_DIVISOR);
         return new DiskSpace(configured == null ? usual : configured.toBytes(), usable);
+    }
+
+    /** Returns the free bytes on the volume of an existing directory; {@link Long#MAX_VALUE} if that is unknown. */
+    public static long usableBytes(Path directory) {
+        // Reads the mount table only to distinguish a full disk from an error.
+        long bytes = directory.toFile().getUsableSpace();
+        try {
+            return bytes > 0 ? bytes : Files.getFileStore(directory).getUsableSpace();
+        } catch (IOException e) {
+            // Writes to the directory fail with the same error, which is handled there.
+            LOG.debug("cannot determine the free space in {}", directory, e);
+            return Long.MAX_VALUE;
+        }
     }
 
     /** Measures the free space. */

@@ -1,13 +1,16 @@
 package io.holdfast.raft.verify;
 
+import io.holdfast.cluster.DataGroup;
+import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.ReplicaVerdict;
+import io.holdfast.cluster.ReplicaVerification;
 import io.holdfast.cluster.ReplicaVerification.NodeReport;
 import io.holdfast.cluster.ReplicaVerification.QuarantineReport;
 import io.holdfast.raft.config.VerifyProperties;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.NodeSetup;
-import io.holdfast.raft.membership.ClusterMembership;
+import io.holdfast.raft.membership.LeadershipTransfer;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
@@ -47,7 +50,8 @@ public final class ReplicaVerifier {
             LocalGroups groups,
             PeerClients peerClients,
             PeerVerdicts verdicts,
-            ClusterMembership membership) {
+            FeatureLevel features,
+            LeadershipTransfer leadershipTransfer) {
         this.groups = groups;
         this.peerDirectory = setup.members();
         this.peerClients = peerClients;
@@ -55,8 +59,8 @@ public final class ReplicaVerifier {
         this.verdicts = verdicts;
         this.latest = new NodeReport(peerDirectory.self().node(), List.of(), List.of());
         boolean rebuilds = setup.verify().onDivergence() == VerifyProperties.DivergenceAction.REBUILD;
-        this.fullChecks = new FullCheckRunner(setup.verify().interval(), membership.features());
-        this.containment = new Containment(data, membership.leadershipTransfer());
+        this.fullChecks = new FullCheckRunner(setup.verify().interval(), features);
+        this.containment = new Containment(data, leadershipTransfer);
         this.rebuild =
                 new RebuildDecision(rebuilds, quarantine, setup.runtime().clock(), containment, peerClients, this::own);
     }

@@ -1,9 +1,9 @@
-package io.holdfast.raft;
+package io.holdfast.raft.group;
 
 import java.util.List;
 
 /**
- * The part that this node's process plays in its cluster. {@link NodeParticipation} makes these transitions:
+ * The part that this node's process plays in its cluster. {@code NodeParticipation} makes these transitions:
  *
  * <pre>
  * from                    to        when
@@ -20,9 +20,9 @@ import java.util.List;
  * any other               Refused   the settings, the disk or another node forbid this node to serve
  * </pre>
  *
- * The transitions from {@code Starting} follow the {@link StartupDecision}.
+ * The transitions from {@code Starting} follow the {@code StartupDecision}.
  */
-sealed interface NodeState {
+public sealed interface NodeState {
 
     /** The data directory has not been examined yet. */
     record Starting() implements NodeState {}

@@ -1,4 +1,4 @@
-package io.holdfast.raft;
+package io.holdfast.raft.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
