@@ -89,4 +89,11 @@ public record AcquireOptions(
                 OnDeadlock.FAIL_WAIT,
                 "");
     }
+
+    /** The options of a conversion, which sets no lease, minimum hold, lock-delay or claim timeout. */
+    public static AcquireOptions ofConversion(
+            long waitMillis, int deadlockPriority, VictimPolicy victimPolicy, OnDeadlock onDeadlock) {
+        return new AcquireOptions(
+                waitMillis, 0, 0, 0, 0, Strategy.RESERVE, deadlockPriority, victimPolicy, onDeadlock, "");
+    }
 }

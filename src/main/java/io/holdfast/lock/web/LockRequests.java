@@ -114,17 +114,7 @@ final class LockRequests {
                     holder,
                     owner,
                     mode,
-                    new AcquireOptions(
-                            waitMillis,
-                            0,
-                            0,
-                            0,
-                            0,
-                            AcquireOptions.Strategy.RESERVE,
-                            priority,
-                            victim,
-                            deadlockAction,
-                            "")));
+                    AcquireOptions.ofConversion(waitMillis, priority, victim, deadlockAction)));
         }
     }
 

@@ -60,12 +60,12 @@ final class ScheduleDefinitions implements ScheduleSection {
         return kinds;
     }
 
-    private Map<String, OfQueue> read(String prefix, Map<DataGroup, CreatorCounts> principals) {
-        var kinds = new HashMap<String, OfQueue>();
+    private Map<String, QueueSchedules> read(String prefix, Map<DataGroup, CreatorCounts> principals) {
+        var kinds = new HashMap<String, QueueSchedules>();
         schedules.all().forEach((name, rows) -> {
             var queue = shardRouter.known(new QueueName(name));
             if (queue != null && name.startsWith(prefix)) {
-                kinds.put(name, new OfQueue(queue, rows, principals));
+                kinds.put(name, new QueueSchedules(queue, rows, principals));
             }
         });
         return kinds;
@@ -76,7 +76,7 @@ final class ScheduleDefinitions implements ScheduleSection {
         var principals = new HashMap<DataGroup, CreatorCounts>();
         var kinds = read("", principals);
         return name -> kinds.computeIfAbsent(
-                name, _ -> new OfQueue(plannedQueue(name, changedQueues.get(name)), List.of(), principals));
+                name, _ -> new QueueSchedules(plannedQueue(name, changedQueues.get(name)), List.of(), principals));
     }
 
     private QueueDefinition plannedQueue(String name, @Nullable Map<String, Object> settings) {
@@ -92,14 +92,15 @@ final class ScheduleDefinitions implements ScheduleSection {
         return found;
     }
 
-    private final class OfQueue implements DefinitionKind<ScheduleRequest> {
+    /** The schedules of one queue. */
+    private final class QueueSchedules implements DefinitionKind<ScheduleRequest> {
 
         private final QueueDefinition queue;
         private final TreeMap<String, ScheduleRow> rows = new TreeMap<>();
         private final CreatorCounts principals;
         private int added;
 
-        OfQueue(QueueDefinition queue, List<ScheduleRow> stored, Map<DataGroup, CreatorCounts> byGroup) {
+        QueueSchedules(QueueDefinition queue, List<ScheduleRow> stored, Map<DataGroup, CreatorCounts> byGroup) {
             this.queue = queue;
             var group = shardRouter.groupOf(queue, ShardRouter.of(queue, 0));
             principals = byGroup.computeIfAbsent(group, _ -> new CreatorCounts());
