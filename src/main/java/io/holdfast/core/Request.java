@@ -62,6 +62,11 @@ public record Request(
         this(key, fingerprint, implicitSession, null, command);
     }
 
+    /** Creates a request without an idempotency key, an implicit session or a guard. */
+    public static Request unkeyed(Command command) {
+        return new Request(null, 0, null, command);
+    }
+
     public Request withCommand(Command other) {
         return new Request(key, fingerprint, implicitSession, guard, other, revised, guardCheckedAt, storedLevel);
     }

@@ -110,7 +110,7 @@ final class ClusterEventReporter {
     }
 
     private void publish(Report report) {
-        var unused = coordination.submit(new Request(null, 0, null, report));
+        var unused = coordination.submit(Request.unkeyed(report));
         published(report);
     }
 }

@@ -27,7 +27,7 @@ record ClusterVerification(ReplicaVerifier verifier, CoordinationGroup coordinat
     /** Must run on the leader of the coordination group; each data group routes its request to its own leader. */
     @Override
     public Map<String, Long> startFullChecks() {
-        var request = new Request(null, 0, null, new SessionCommand.VerifyReplicas(false));
+        var request = Request.unkeyed(new SessionCommand.VerifyReplicas(false));
         var ids = new LinkedHashMap<String, Long>();
         ids.put(LocalGroups.COORDINATION, coordination.submit(request).sequence());
         for (var group : dataGroups.groups()) {

@@ -113,7 +113,7 @@ final class RoutedDataGroup implements DataGroup {
     @Nullable
     ClusterNode commitNoOp() {
         var call = new LeaderRequest(context, context.properties().requestTimeout());
-        call.run(proposal(new Request(null, 0, null, new AdvanceSequence(0)), Payload.NONE, true, false));
+        call.run(proposal(Request.unkeyed(new AdvanceSequence(0)), Payload.NONE, true, false));
         return call.responder();
     }
 

@@ -218,7 +218,7 @@ final class BootstrapKey implements SmartLifecycle {
     }
 
     private Result submit(ApiKeyCommand command) {
-        return coordinationGroup.submit(new Request(null, 0, null, command)).result();
+        return coordinationGroup.submit(Request.unkeyed(command)).result();
     }
 
     private void warn(String message) {

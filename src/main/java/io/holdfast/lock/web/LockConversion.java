@@ -67,6 +67,6 @@ final class LockConversion {
     }
 
     private Result submit(LockCommand command) {
-        return coordinationGroup.submit(new Request(null, 0, null, command)).result();
+        return coordinationGroup.submit(Request.unkeyed(command)).result();
     }
 }

@@ -105,7 +105,7 @@ final class QueueRestore {
             highest = Math.max(highest, Long.parseLong(sequence));
         }
         long base = Math.min(highest + SEQUENCE_GAP, SessionLimits.SEQUENCE_MAX);
-        var advance = new Request(null, 0, null, new AdvanceSequence(base));
+        var advance = Request.unkeyed(new AdvanceSequence(base));
         coordinationGroup.submit(advance);
         for (int number = 0; number < groups.count(); number++) {
             groups.group(number).submit(advance);
@@ -151,14 +151,13 @@ final class QueueRestore {
 
     private void define(QueueName queue, QueueSettings settings) {
         var define = new Define(queue, settings, QueueCatalogCommand.ANY_VERSION);
-        var defined =
-                coordinationGroup.submit(new Request(null, 0, null, define)).result();
+        var defined = coordinationGroup.submit(Request.unkeyed(define)).result();
         if (!(defined instanceof Defined made)) {
             throw new IllegalStateException("the queue " + queue + " could not be created: " + defined);
         }
         for (var stream : MirrorStream.of(queue, settings)) {
             var command = new Configure(stream.shard(), made.birth(), made.version(), settings, featureLevel.agreed());
-            submit(stream, new Request(null, 0, null, command));
+            submit(stream, Request.unkeyed(command));
         }
     }
 

@@ -146,6 +146,6 @@ final class ScheduleTrigger {
     }
 
     private static void propose(DataGroup group, List<Firing> firings) {
-        group.submitOwn(new Request(null, 0, null, new ScheduleCommand.FireSchedules(firings)));
+        group.submitOwn(Request.unkeyed(new ScheduleCommand.FireSchedules(firings)));
     }
 }

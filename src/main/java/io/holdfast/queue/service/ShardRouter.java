@@ -286,7 +286,7 @@ public final class ShardRouter {
     }
 
     static DataGroupReply propose(DataGroup group, QueueCommand command) {
-        return group.submit(new Request(null, 0, null, command));
+        return group.submit(Request.unkeyed(command));
     }
 
     /** Runs the action for each shard; returns the numbers of the shards that could not be reached. */

@@ -278,6 +278,6 @@ public final class NodeRegistry implements NodeRegions {
         if (group == null) {
             throw new NoLeaderException("this node has no replica of the coordination group");
         }
-        return (NodeResult) group.submit(new Request(null, 0, null, command)).result();
+        return (NodeResult) group.submit(Request.unkeyed(command)).result();
     }
 }

@@ -245,7 +245,7 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
     private void expire(Log through, long now) {
         for (var expired : timers.takeExpired(now, EXPIRED_AT_ONCE_MAX)) {
             var session = expired.session();
-            var expiry = new Request(null, 0, null, new ExpireSession(session, expired.generation()));
+            var expiry = Request.unkeyed(new ExpireSession(session, expired.generation()));
             var unused = through.submit(expiry).whenComplete((outcome, failure) -> {
                 if (failure != null) {
                     timers.proposeAgain(session);

@@ -87,7 +87,7 @@ final class FullCheckRunner {
 
     private static void propose(LocalGroup group, boolean restartsHash) {
         try {
-            var unused = group.submit(new Request(null, 0, null, new SessionCommand.VerifyReplicas(restartsHash)));
+            var unused = group.submit(Request.unkeyed(new SessionCommand.VerifyReplicas(restartsHash)));
         } catch (ClusterException e) {
             LOG.debug("the full check of group={} could not be started and will be retried", group.name(), e);
         }

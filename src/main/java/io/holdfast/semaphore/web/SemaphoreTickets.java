@@ -122,8 +122,7 @@ final class SemaphoreTickets extends TicketReplies<SemaphoreMachine, SemaphoreTi
         var holder = holder(released);
         if (holder != null && !holder.claimed() && holder.ticket() != null) {
             try {
-                var unused = coordinationGroup.submit(
-                        new Request(null, 0, null, new Claim(holder.ticket(), released.session())));
+                var unused = coordinationGroup.submit(Request.unkeyed(new Claim(holder.ticket(), released.session())));
             } catch (ClusterException e) {
                 throw new OutcomeUnknownException(
                         "the permits were released, but the claim of the rest failed: " + e.getMessage());

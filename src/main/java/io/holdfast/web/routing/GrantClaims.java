@@ -87,7 +87,7 @@ public final class GrantClaims {
     }
 
     private void submit(Command command) {
-        var unused = coordinationGroup.submit(new Request(null, 0, null, command));
+        var unused = coordinationGroup.submit(Request.unkeyed(command));
     }
 
     /**
