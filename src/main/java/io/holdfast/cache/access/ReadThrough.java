@@ -202,8 +202,7 @@ public final class ReadThrough implements EntryAccess {
         int home = entryRouter.of(key);
         boolean isFull;
         try {
-            var result =
-                    entryAccess.change(home, new Request(null, 0, null, reload)).result();
+            var result = entryAccess.change(home, Request.unkeyed(reload)).result();
             if (!(result instanceof Refused refused)) {
                 return null;
             }
@@ -225,7 +224,7 @@ public final class ReadThrough implements EntryAccess {
     }
 
     private Result submit(int home, CacheCommand command) {
-        return entryAccess.change(home, new Request(null, 0, null, command)).result();
+        return entryAccess.change(home, Request.unkeyed(command)).result();
     }
 
     private void noteMissing(CacheKey key, long upTo) {

@@ -317,7 +317,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
         }
         threads.execute(() -> {
             try {
-                var unused = group.submitOwn(new Request(null, 0, null, command));
+                var unused = group.submitOwn(Request.unkeyed(command));
             } catch (ClusterException e) {
                 LOG.debug("could not propose the expiry of a lease; will retry", e);
             }

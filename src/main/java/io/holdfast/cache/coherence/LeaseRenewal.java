@@ -203,10 +203,7 @@ final class LeaseRenewal {
     }
 
     private CacheResult.NodeKnown submit(CacheCommand command) {
-        var result = localCopies
-                .group()
-                .submitOwn(new Request(null, 0, null, command))
-                .result();
+        var result = localCopies.group().submitOwn(Request.unkeyed(command)).result();
         return result instanceof CacheResult.NodeKnown known ? known : new CacheResult.NodeKnown(false, 0, 0);
     }
 }

@@ -172,6 +172,6 @@ final class PartitionWriteBack {
     }
 
     private Result submit(CacheCommand command) {
-        return group.submit(new Request(null, 0, null, command)).result();
+        return group.submit(Request.unkeyed(command)).result();
     }
 }

@@ -232,7 +232,7 @@ public final class CacheRouter {
 
     /** Sends a command that is idempotent by itself. */
     DataGroupReply propose(int group, CacheCommand command) {
-        return withPartition(group, command, _ -> entryAccess.change(group, new Request(null, 0, null, command)));
+        return withPartition(group, command, _ -> entryAccess.change(group, Request.unkeyed(command)));
     }
 
     /** @param attempt receives the number of times that the partition was created */
@@ -304,7 +304,7 @@ public final class CacheRouter {
     }
 
     private DataGroupReply send(int group, CacheCommand command) {
-        return entryAccess.change(group, new Request(null, 0, null, command));
+        return entryAccess.change(group, Request.unkeyed(command));
     }
 
     /** Calls the function for all groups in parallel; returns the names of those for which it failed. */

@@ -78,6 +78,6 @@ final class RestoredCoordination {
     }
 
     private static void apply(Replica replica, Command command) {
-        replica.apply(new LogEntry(replica.last().millis(), List.of(new Request(null, 0, null, command))));
+        replica.apply(new LogEntry(replica.last().millis(), List.of(Request.unkeyed(command))));
     }
 }
