@@ -5,6 +5,7 @@ import io.holdfast.core.UsageReport;
 import io.holdfast.core.UsageSource;
 import io.holdfast.web.CapacityProblems;
 import io.holdfast.web.ProblemException;
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -22,13 +23,18 @@ public final class LoadLimit implements UsageSource {
     /** The fraction of the heap for bodies, 1/8: a body is in memory two or three times, as received and as encoded again. */
     private static final int PART_FOR_BODIES = 8;
 
+    /** The fraction of the requests, 1/10, that waits cannot take, so that keepalives and releases are still served. */
+    private static final int PART_RESERVED = 10;
+
     private final int requestsMax;
+    private final int waitsMax;
     private final long bodyBytesMax;
     private final AtomicInteger requests = new AtomicInteger();
     private final AtomicLong bodyBytes = new AtomicLong();
 
     public LoadLimit(int requestsMax, long bodyBytesMax) {
         this.requestsMax = requestsMax;
+        this.waitsMax = Math.max(1, requestsMax - Math.ceilDiv(requestsMax, PART_RESERVED));
         this.bodyBytesMax = bodyBytesMax;
     }
 
@@ -49,6 +55,18 @@ public final class LoadLimit implements UsageSource {
         }
         requests.decrementAndGet();
         return false;
+    }
+
+    /**
+     * Checks a request that has {@linkplain #enter entered}; a mutation must be a {@link BufferedRequest}.
+     *
+     * @throws ProblemException if it asks to wait, and only the reserved part of the limit is left
+     */
+    void checkWait(HttpServletRequest request) {
+        if (requests.get() > waitsMax && PollTimeout.mayBeHeld(request)) {
+            throw new ProblemException(CapacityProblems.overloaded(
+                    "this node has reached its limit of waiting requests; try again shortly, or at another node"));
+        }
     }
 
     public void leave() {

@@ -2,7 +2,10 @@ package io.holdfast.web.routing;
 
 import io.holdfast.web.Durations;
 import io.holdfast.web.ProblemException;
+import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
@@ -25,6 +28,7 @@ public final class PollTimeout {
 
     private static final String POLL = "poll";
 
+    private static final Pattern PREFERRED_WAIT = Pattern.compile("(?i)(^|,)\\s*wait\\s*=\\s*\"?0*[1-9]");
     private static final JsonFactory JSON = new JsonFactory();
 
     private PollTimeout() {}
@@ -42,8 +46,18 @@ public final class PollTimeout {
         return waits(bufferedRequest.body()) ? parameter(bufferedRequest, POLL, DEFAULT) : Duration.ZERO;
     }
 
-    private static Duration parameter(BufferedRequest bufferedRequest, String name, Duration otherwise) {
-        var text = bufferedRequest.getParameter(name);
+    /** Whether the request is a long poll, a stream, or a read that waits for another client to load a cache entry. */
+    static boolean mayBeHeld(HttpServletRequest request) {
+        if (request instanceof BufferedRequest mutation) {
+            return mutation.getMethod().equals("POST") && !of(mutation).isZero();
+        }
+        return !parameter(request, WAIT, Duration.ZERO).isZero()
+                || StreamRelay.wantsStream(request)
+                || Collections.list(request.getHeaders("Prefer")).stream().anyMatch(PREFERRED_WAIT.asPredicate());
+    }
+
+    private static Duration parameter(HttpServletRequest request, String name, Duration otherwise) {
+        var text = request.getParameter(name);
         try {
             return text == null ? otherwise : parse(name, text);
         } catch (ProblemException _) {

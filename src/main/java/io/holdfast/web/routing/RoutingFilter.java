@@ -34,12 +34,18 @@ public final class RoutingFilter extends HttpFilter {
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         rejectDotSegments(request);
-        if (request.getDispatcherType() == DispatcherType.ERROR || !isMutation(request)) {
+        if (request.getDispatcherType() == DispatcherType.ERROR) {
+            chain.doFilter(request, response);
+            return;
+        }
+        if (!isMutation(request)) {
+            loadLimit.checkWait(request);
             chain.doFilter(request, response);
             return;
         }
         try (var share = loadLimit.share()) {
             var bufferedRequest = requests.read(request, path(request), share);
+            loadLimit.checkWait(bufferedRequest);
             response.setHeader(Api.IDEMPOTENCY_KEY, bufferedRequest.key().key());
             var unflushed = new Unflushed(response);
             if (bufferedRequest.isAnsweredAnywhere() || routing.routeUnlessLeader(bufferedRequest, unflushed)) {

@@ -58,6 +58,7 @@ public final class SpareFilter extends HttpFilter {
         } else if (RoutingFilter.isMutation(request)) {
             try (var share = loadLimit.share()) {
                 var bufferedRequest = requests.read(request, path, share);
+                loadLimit.checkWait(bufferedRequest);
                 response.setHeader(Api.IDEMPOTENCY_KEY, bufferedRequest.key().key());
                 if (routing.routeUnlessLeader(bufferedRequest, response)) {
                     throw new ProblemException(
@@ -70,6 +71,7 @@ public final class SpareFilter extends HttpFilter {
             throw new ProblemException(LeaderRouting.noLeader(
                     "this node is a spare and has no events to stream: connect to another, or use a long poll"));
         } else {
+            loadLimit.checkWait(request);
             routing.ask(request, response);
         }
     }

@@ -2,7 +2,11 @@ package io.holdfast.web.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
+import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.diagnosis.LatestProblems;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
@@ -10,13 +14,18 @@ import io.holdfast.web.ProblemWriter;
 import io.holdfast.web.RandomIds;
 import io.holdfast.web.routing.BufferedRequestReader;
 import io.holdfast.web.routing.LoadLimit;
+import io.holdfast.web.routing.RoutingFilter;
+import io.holdfast.web.routing.SpareFilter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import jakarta.servlet.FilterChain;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 import tools.jackson.databind.json.JsonMapper;
@@ -44,6 +53,53 @@ class LoadLimitTest {
 
         assertThat(loadLimit.enter()).isTrue();
         assertThat(loadLimit.enter()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            POST | /queues/q/receive     |     |                           | {"wait":"20s"} | true
+            POST | /locks/l/acquire      |     |                           | {"wait":"1m"}  | true
+            GET  | /events               | 30s |                           |                | true
+            GET  | /events               |     | Accept: text/event-stream |                | true
+            GET  | /caches/c/entries/k   |     | Prefer: a, wait=5         |                | true
+            POST | /sessions/s/keepalive |     |                           |                | false
+            POST | /locks/l/release      |     |                           | {"token":"1"}  | false
+            POST | /locks/l/acquire      |     |                           | {"wait":"0s"}  | false
+            PUT  | /caches/c/entries/k   |     |                           | {"wait":"20s"} | false
+            GET  | /events               | 0s  |                           |                | false
+            GET  | /caches/c/entries/k   |     | Prefer: wait=0            |                | false
+            """)
+    void lastTenthOfTheLimitIsReservedForRequestsThatDoNotWait(
+            String method, String path, String wait, String header, String body, boolean waits) {
+        var loadLimit = new LoadLimit(50, MEGABYTE);
+        var reader = new BufferedRequestReader(1_000, new RandomIds(), List.of());
+        var coordination = mock(CoordinationGroup.class);
+        when(coordination.isSpare()).thenReturn(true);
+        var filters = List.of(
+                new RoutingFilter(reader, mock(), loadLimit), new SpareFilter(coordination, reader, mock(), loadLimit));
+
+        // The request itself is one of those that have entered.
+        while (loadLimit.enter()) {
+            for (var filter : filters) {
+                var request = new MockHttpServletRequest(method, "/api/v1" + path);
+                request.setServletPath(request.getRequestURI());
+                request.setParameter("wait", wait);
+                request.setContent(body == null ? new byte[0] : body.getBytes(StandardCharsets.UTF_8));
+                if (header != null) {
+                    request.addHeader(header.split(": ")[0], header.split(": ")[1]);
+                }
+
+                var thrown = catchThrowableOfType(
+                        ProblemException.class,
+                        () -> filter.doFilter(request, new MockHttpServletResponse(), (_, _) -> {}));
+
+                // A spare refuses every stream.
+                boolean isSpareStream = filter instanceof SpareFilter && request.getHeader("Accept") != null;
+                assertThat(thrown != null && thrown.problem().type().equals(ProblemType.OVERLOADED))
+                        .as("refused as request %d", loadLimit.requests())
+                        .isEqualTo(waits && !isSpareStream && loadLimit.requests() > 45);
+            }
+        }
     }
 
     @Test
