@@ -10,12 +10,18 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A tamper-evident log file: each line has the hash of the line before, so changed or deleted lines are detected. A
@@ -31,11 +37,17 @@ final class AuditFile implements AutoCloseable, UsageSource {
     /** The number of bytes that are searched for a line break at a time. */
     static final int BLOCK_BYTES = 64 * 1_024;
 
+    private static final Logger LOG = LoggerFactory.getLogger(AuditFile.class);
+
     private final Path directory;
     private final String node;
     private final long bytesMax;
     private final int filesMax;
     private FileChannel channel;
+
+    /** Identifies the open file; null if the file system has no such keys. */
+    private @Nullable Object fileKey;
+
     private String previous = BEGINNING;
     private long number;
 
@@ -51,7 +63,6 @@ final class AuditFile implements AutoCloseable, UsageSource {
         this.node = node;
         this.bytesMax = bytesMax;
         this.filesMax = filesMax;
-        NodeDirectory.create(directory);
         channel = open();
         recover();
     }
@@ -60,14 +71,33 @@ final class AuditFile implements AutoCloseable, UsageSource {
         return directory.resolve(NAME);
     }
 
+    /** Opens the file at its end, after truncating a torn line. */
     private FileChannel open() throws IOException {
-        return FileChannel.open(file(), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        NodeDirectory.create(directory);
+        var opened =
+                FileChannel.open(file(), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        try {
+            fileKey = Files.readAttributes(file(), BasicFileAttributes.class).fileKey();
+            opened.truncate(startOfLine(opened, opened.size()));
+            return opened.position(opened.size());
+        } catch (IOException e) {
+            opened.close();
+            throw e;
+        }
     }
 
-    /** Continues the chain after the last complete line, and truncates a line that was torn when the node stopped. */
+    /** Whether the open file was deleted, replaced or truncated. Writes to it would still succeed. */
+    private boolean isLost() throws IOException {
+        try {
+            var found = Files.readAttributes(file(), BasicFileAttributes.class);
+            return !Objects.equals(found.fileKey(), fileKey) || found.size() < channel.position();
+        } catch (NoSuchFileException _) {
+            return true;
+        }
+    }
+
+    /** Continues the chain after the last complete line. */
     private void recover() throws IOException {
-        channel.truncate(startOfLine(channel, channel.size()));
-        channel.position(channel.size());
         var source = channel.size() == 0 && Files.exists(numbered(1)) ? numbered(1) : file();
         try (var last = FileChannel.open(source, StandardOpenOption.READ)) {
             long end = startOfLine(last, last.size());
@@ -108,13 +138,19 @@ final class AuditFile implements AutoCloseable, UsageSource {
     }
 
     /**
-     * Writes these lines to the file without forcing them to disk; opens the file again if it was closed.
+     * Writes these lines to the file without forcing them to disk; opens the file again if it was closed or lost.
      * After a failure, the call must be repeated with the same lines.
      */
     void append(List<AuditLine> lines) throws IOException {
+        if (channel.isOpen() && isLost()) {
+            LOG.warn(
+                    "{} was deleted, replaced or truncated, and is opened again after line {}; remove only rotated files",
+                    file(),
+                    number);
+            channel.close();
+        }
         if (!channel.isOpen()) {
             channel = open();
-            channel.position(channel.size());
         }
 
         if (!isRotationDue) {

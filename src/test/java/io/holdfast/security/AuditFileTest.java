@@ -1,6 +1,7 @@
 package io.holdfast.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.util.FileSystemUtils;
 
 /** Tests how the audit trail's hash chain is written, and how the launcher verifies it. */
 class AuditFileTest {
@@ -57,6 +59,30 @@ class AuditFileTest {
         }
 
         assertThat(verify("audit.jsonl").text()).contains("2 lines");
+    }
+
+    /** The next line refers to the lost one, so the loss can still be detected. */
+    @ParameterizedTest
+    @ValueSource(strings = {"delete", "delete directory", "truncate", "replace"})
+    void theChainContinuesInANewFileAfterTheOpenOneIsLost(String loss) throws Exception {
+        var path = directory.resolve("audit.jsonl");
+        try (var file = new AuditFile(directory, "n1", LARGE, 3)) {
+            file.append(List.of(line("lost")));
+            var lost = lines("audit.jsonl").getFirst();
+            switch (loss) {
+                case "delete" -> Files.delete(path);
+                case "delete directory" -> FileSystemUtils.deleteRecursively(directory);
+                case "truncate" -> Files.writeString(path, "");
+                default -> Files.copy(Files.move(path, directory.resolve("moved")), path);
+            }
+
+            file.append(List.of(line("kept")));
+
+            assertThat(lines("audit.jsonl"))
+                    .hasSize(loss.equals("replace") ? 2 : 1)
+                    .last(STRING)
+                    .startsWith(startAfter(lost, 2));
+        }
     }
 
     @Test
