@@ -48,6 +48,7 @@ public final class DiskLimit implements UsageSource {
     private final LogBudget budget;
     private final SharedStorage sharedStorage;
     private final MetadataRepair files;
+    private final VoteStorageCheck votes;
     private final MemoryLimit memoryLimit;
     private final Supplier<List<LocalGroup>> groups;
     private final Predicate<String> isAlive;
@@ -73,7 +74,8 @@ public final class DiskLimit implements UsageSource {
         this.memoryLimit = memoryLimit;
         this.groups = groups;
         this.isAlive = isAlive;
-        this.files = new MetadataRepair(dataDir, sharedStorage::failed);
+        this.files = new MetadataRepair(dataDir);
+        this.votes = new VoteStorageCheck(dataDir, sharedStorage::failed);
         this.watch = setup.scheduler().selfPaced(PeriodicWork.DISK_SPACE, this::tick);
     }
 
@@ -96,13 +98,15 @@ public final class DiskLimit implements UsageSource {
     private Duration tick() {
         var before = space.room();
         var now = space.measure();
-        files.tick(MetadataRepair.of(groups.get()));
+        var open = MetadataRepair.of(groups.get());
+        files.tick(open);
         budget.setScarce(now != Room.AMPLE);
         if (now == Room.NONE) {
             sharedStorage.failed(full());
         } else if (now != before) {
             logRoom(now);
         }
+        votes.tick(open);
         return Duration.ofMillis(pauseMillis());
     }
 

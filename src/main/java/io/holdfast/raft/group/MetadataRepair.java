@@ -1,16 +1,11 @@
 package io.holdfast.raft.group;
 
 import io.holdfast.store.EmptiedFileRepair;
-import io.holdfast.store.RecoveryAdvice;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
@@ -24,18 +19,13 @@ import org.slf4j.LoggerFactory;
  */
 final class MetadataRepair {
 
-    private static final String VOTE = "raft-meta";
+    static final String VOTE = "raft-meta";
     private static final String CONFIGURATION = "raft-meta.conf";
     private static final Logger LOG = LoggerFactory.getLogger(MetadataRepair.class);
 
-    private final Path dataDir;
-    private final Consumer<UncheckedIOException> onLoss;
     private final EmptiedFileRepair files;
 
-    /** @param onLoss is called if a vote file has been deleted; the node must then exit */
-    MetadataRepair(Path dataDir, Consumer<UncheckedIOException> onLoss) {
-        this.dataDir = dataDir;
-        this.onLoss = onLoss;
+    MetadataRepair(Path dataDir) {
         this.files = new EmptiedFileRepair(dataDir);
     }
 
@@ -52,23 +42,11 @@ final class MetadataRepair {
             try {
                 var storage = division.getRaftStorage();
                 var current = storage.getStorageDir().getCurrentDir().toPath();
-                requirePresent(current.resolve(VOTE), division);
                 refill(current.resolve(VOTE), () -> vote(storage));
                 refill(current.resolve(CONFIGURATION), () -> configuration(division));
             } catch (IOException | RuntimeException e) {
                 LOG.error("the term and vote of {} may be lost: {}", division.getMemberId(), e.toString());
             }
-        }
-    }
-
-    /** Writes to deleted files succeed, so the loss would otherwise stay hidden until the next election. */
-    private void requirePresent(Path vote, RaftServer.Division division) {
-        var info = division.getInfo();
-        // The files of a group are created before it runs, and deleted after it has been closed.
-        if (info.getLifeCycleState().isRunning() && Files.notExists(vote) && info.isAlive()) {
-            onLoss.accept(new UncheckedIOException(
-                    vote + " was deleted while the node was running; " + RecoveryAdvice.about(dataDir),
-                    new NoSuchFileException(vote.toString())));
         }
     }
 
