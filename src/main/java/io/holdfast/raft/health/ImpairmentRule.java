@@ -6,6 +6,7 @@ import io.holdfast.diagnosis.Phrases;
 import io.holdfast.raft.peer.ServiceReport;
 import io.holdfast.raft.peer.ServiceReport.ProbeResult;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,17 +48,21 @@ final class ImpairmentRule {
     }
 
     private final SortedMap<String, ServiceReport> reports;
+    private final Collection<List<String>> groups;
 
-    private ImpairmentRule(Map<String, ServiceReport> reports) {
+    private ImpairmentRule(Map<String, ServiceReport> reports, Collection<List<String>> groups) {
         this.reports = new TreeMap<>(reports);
+        this.groups = groups;
     }
 
     /**
      * @param reports by node; a node without a report counts as unimpaired
+     * @param groups the members of each group; a group may be listed twice while its members change
      * @param leader the leader of the coordination group; null if it is unknown
      */
-    static Map<String, Impairment> judge(Map<String, ServiceReport> reports, @Nullable String leader) {
-        var rule = new ImpairmentRule(reports);
+    static Map<String, Impairment> judge(
+            Map<String, ServiceReport> reports, Collection<List<String>> groups, @Nullable String leader) {
+        var rule = new ImpairmentRule(reports, groups);
         var verdicts = new TreeMap<String, Impairment>();
         rule.addAll(verdicts, (_, report) -> missingThreads(report));
         rule.addAll(verdicts, rule::ownFault);
@@ -109,7 +114,7 @@ final class ImpairmentRule {
 
     /** Names the lack of CPU time instead of its effects. Without any effect, it is no impairment. */
     private Impairment attributeToCpu(String node, Impairment verdict) {
-        var report = Objects.requireNonNull(reports.get(node));
+        var report = reportOf(node);
         if (!report.isStarved() || !(verdict.resemblesOverload() || verdict.cause() == Cause.FORWARDING)) {
             return verdict;
         }
@@ -146,14 +151,35 @@ final class ImpairmentRule {
                 : Optional.empty();
     }
 
-    /** Half of the other nodes with replicas suffice as a control, so that one hung disk does not hide another. */
+    /**
+     * Only the members of a group have the same entries to write, and a report does not name the group that waits. So
+     * in each group of the node, half of the other members must be faster: that way one hung disk does not hide another.
+     * A node that is alone in a group has no such control, and must be slower than every other node with a replica.
+     */
     private boolean stallsAlone(String node, ServiceReport report, ToLongFunction<ServiceReport> stall) {
         long millis = stall.applyAsLong(report);
-        var controls = others(node).filter(other -> other.stallMillis() >= 0).toList();
-        long faster = controls.stream()
-                .filter(other -> SLOW_FACTOR * stall.applyAsLong(other) <= millis)
-                .count();
-        return millis >= STALL_MILLIS && 2 * faster >= controls.size();
+        if (millis < STALL_MILLIS) {
+            return false;
+        }
+        var controls = reports.keySet().stream()
+                .filter(other -> !other.equals(node) && reportOf(other).stallMillis() >= 0)
+                .toList();
+        var faster = controls.stream()
+                .filter(other -> SLOW_FACTOR * stall.applyAsLong(reportOf(other)) <= millis)
+                .toList();
+        var own = groups.stream().filter(members -> members.contains(node)).toList();
+        return faster.equals(controls)
+                || (!own.isEmpty() && own.stream().allMatch(members -> isHalfFaster(members, controls, faster)));
+    }
+
+    private static boolean isHalfFaster(List<String> members, List<String> controls, List<String> faster) {
+        long count = members.stream().filter(faster::contains).count();
+        return count > 0
+                && 2 * count >= members.stream().filter(controls::contains).count();
+    }
+
+    private ServiceReport reportOf(String node) {
+        return Objects.requireNonNull(reports.get(node));
     }
 
     private Optional<Impairment> failedProbes(String node, ServiceReport report) {

@@ -23,6 +23,7 @@ import io.holdfast.raft.peer.ServiceReport.Threads;
 import io.holdfast.raft.plan.TransferReason;
 import io.holdfast.raft.ratis.PeerContacts;
 import io.holdfast.raft.storage.SyncTimer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -142,7 +143,7 @@ public final class NodeHealth {
         var evidence = new Evidence(reports, leader == null ? null : leader.node());
         if (!verdicts.isEmpty() || !evidence.equals(judged)) {
             judged = evidence;
-            var found = ImpairmentRule.judge(evidence.reports(), evidence.leader());
+            var found = ImpairmentRule.judge(evidence.reports(), placement(groups), evidence.leader());
             update(slowness.extend(found, directory.others().size() + 1, nowMillis));
         }
 
@@ -169,6 +170,18 @@ public final class NodeHealth {
         exited.keySet().removeIf(node -> running.contains(node) || directory.node(node) == null);
     }
 
+    /** The members of all groups: as assigned, and as this node's replicas have them, which differs during a change. */
+    private List<List<String>> placement(List<LocalGroup> groups) {
+        var placement = new ArrayList<>(members(groups));
+        placement.add(voters());
+        placement.addAll(nodeRegistry.assignedNodes().values());
+        return placement;
+    }
+
+    private List<String> voters() {
+        return nodeRegistry.currentVoters().stream().map(PeerDirectory::nodeOf).toList();
+    }
+
     private static List<List<String>> members(List<LocalGroup> groups) {
         return groups.stream()
                 .map(LocalGroup::division)
@@ -182,8 +195,7 @@ public final class NodeHealth {
 
     /** Only pairs that include a voter are probed, so that the cost is linear in the number of nodes. */
     private List<LinkReport> probeTargets(List<LinkReport> running) {
-        var voters =
-                nodeRegistry.currentVoters().stream().map(PeerDirectory::nodeOf).toList();
+        var voters = voters();
         return running.stream()
                 .filter(report ->
                         !report.node().equals(self) && (voters.contains(self) || voters.contains(report.node())))

@@ -11,6 +11,8 @@ import io.holdfast.raft.peer.ServiceReport.ProbeResult;
 import io.holdfast.raft.peer.ServiceReport.Threads;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.Seeds;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -65,6 +67,7 @@ class ImpairmentRuleTest {
     }
 
     private final Map<String, Member> nodes = new TreeMap<>();
+    private final List<List<String>> groups = new ArrayList<>();
 
     @Test
     void anyFaultOfOneNodeIsAttributedToItAlone() {
@@ -311,6 +314,44 @@ class ImpairmentRuleTest {
     }
 
     @Test
+    void busyGroupsImpairNoneOfTheirReplicas() {
+        SEEDS.forEach(seed -> {
+            var random = createWithGroups(seed, 2);
+            long waitMillis = random.nextLong(12_000);
+            for (int busy = random.nextInt(1, 4); busy > 0; busy--) {
+                for (var node : groups.get(random.nextInt(groups.size()))) {
+                    var member = nodes.get(node);
+                    member.stallMillis = seed % 2 == 0 ? waitMillis + random.nextLong(1_000) : 0;
+                    member.recentStallMillis = Math.min(waitMillis + random.nextLong(1_000), 8_000);
+                    member.syncMillis = random.nextLong(200, 400);
+                }
+            }
+
+            assertThat(judge("n1")).isEmpty();
+        });
+    }
+
+    @Test
+    void hungDiskIsDetectedWithAnyPlacement() {
+        SEEDS.forEach(seed -> {
+            var random = createWithGroups(seed, 1);
+            var faulty = groups.get(random.nextInt(groups.size())).getFirst();
+            plant(faulty, Cause.STALLED_DISK, random);
+
+            assertThat(judge("n1")).containsOnlyKeys(faulty);
+        });
+    }
+
+    @Test
+    void soleReplicasThatWaitTogetherAreUnimpaired() {
+        var random = create(1, 5, 5);
+        nodes.keySet().forEach(node -> groups.add(List.of(node)));
+        List.of("n1", "n2", "n3").forEach(node -> plant(node, Cause.STALLED_DISK, random));
+
+        assertThat(judge("n1")).isEmpty();
+    }
+
+    @Test
     void shortStallsAddUpUnlessAllNodesHaveThem() {
         create(1);
         nodes.get("n1").recentStallMillis = 2_000;
@@ -387,10 +428,35 @@ class ImpairmentRuleTest {
         assertThat(judge("n1")).isEmpty();
     }
 
+    /** Places three or five voters and some data groups on 3 to 16 nodes, of which some may get no replica. */
+    private SplittableRandom createWithGroups(long seed, int replicasMin) {
+        var random = create(seed, 3, 16);
+        var names = new ArrayList<>(nodes.keySet());
+        int replicas = random.nextInt(replicasMin, 6);
+        groups.clear();
+        for (int number = random.nextInt(1, 9); number >= 0; number--) {
+            Collections.shuffle(names, random);
+            groups.add(names.stream()
+                    .limit(number == 0 ? 3 + 2 * random.nextInt(2) : replicas)
+                    .toList());
+        }
+        nodes.forEach((node, member) ->
+                member.stallMillis = groups.stream().anyMatch(group -> group.contains(node)) ? 0 : -1);
+        return random;
+    }
+
     private SplittableRandom create(long seed) {
+        return create(seed, 3, 7);
+    }
+
+    /** Creates healthy nodes that are all members of one group. */
+    private SplittableRandom create(long seed, int nodesMin, int nodesMax) {
         var random = new SplittableRandom(seed);
         nodes.clear();
-        IntStream.rangeClosed(1, random.nextInt(3, 8)).forEach(number -> nodes.put("n" + number, new Member()));
+        IntStream.rangeClosed(1, random.nextInt(nodesMin, nodesMax + 1))
+                .forEach(number -> nodes.put("n" + number, new Member()));
+        groups.clear();
+        groups.add(List.copyOf(nodes.keySet()));
         nodes.keySet().forEach(node -> forOthers(node, other -> probe(node, other, random.nextLong(30), 0, null)));
         return random;
     }
@@ -442,6 +508,6 @@ class ImpairmentRuleTest {
     private Map<String, Impairment> judge(String leader) {
         var reports = new TreeMap<String, ServiceReport>();
         nodes.forEach((node, member) -> reports.put(node, member.report()));
-        return ImpairmentRule.judge(reports, leader);
+        return ImpairmentRule.judge(reports, groups, leader);
     }
 }
