@@ -94,7 +94,7 @@ class FailedEntryTest {
 
     private static void awaitExit(LocalCluster cluster) {
         Eventually.until(() -> cluster.exitCode("n1") != null, "the node is still running");
-        assertThat(cluster.exitCode("n1")).isEqualTo(NodeLifecycle.RAFT_STOPPED);
+        assertThat(cluster.exitCode("n1")).isEqualTo(ExitCheck.RAFT_STOPPED);
         lastIndex = cluster.replica("n1", 0).division().getRaftLog().getFlushIndex();
         cluster.stop("n1");
     }
