@@ -22,8 +22,7 @@ public final class JvmTuning {
     private JvmTuning() {}
 
     public static List<String> options() {
-        var options = new ArrayList<>(
-                List.of("-XX:+UseCompactObjectHeaders", "-XX:MaxTenuringThreshold=1", "-XX:MetaspaceSize=256m"));
+        var options = new ArrayList<>(List.of("-XX:MaxTenuringThreshold=1", "-XX:MetaspaceSize=256m"));
         if (hasHugePagesOnRequest()) {
             options.add("-XX:+UseTransparentHugePages");
         }

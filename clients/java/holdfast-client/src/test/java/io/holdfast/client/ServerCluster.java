@@ -109,8 +109,6 @@ public final class ServerCluster implements AutoCloseable {
         var classes = jar.resolveSibling("classes.aot");
         if (Files.isReadable(classes)) {
             command.add("-XX:AOTCache=" + classes);
-            // The JVM ignores the cache unless this flag matches the one used to create it.
-            command.add("-XX:+UseCompactObjectHeaders");
         }
         command.addAll(List.of(
                 "-jar",
