@@ -20,6 +20,7 @@ services:
 
   node:
     image: holdfast
+    pull_policy: never
     depends_on: [n1, n2, n3]
     environment:
       # The founding members. A node that is not listed joins through them (docker/start).
@@ -31,6 +32,10 @@ services:
       HOLDFAST_RAFT_ELECTION_TIMEOUT_MIN: ${HOLDFAST_RAFT_ELECTION_TIMEOUT_MIN:-500ms}
       HOLDFAST_RAFT_ELECTION_TIMEOUT_MAX: ${HOLDFAST_RAFT_ELECTION_TIMEOUT_MAX:-1s}
       HOLDFAST_JAVA_OPTS: ${HOLDFAST_JAVA_OPTS:-}
+      # Passed on only if they are set.
+      HOLDFAST_SECURITY_AUTHENTICATION:
+      HOLDFAST_SECURITY_CLUSTER_SECRET:
+      HOLDFAST_SECURITY_ADMIN_KEY:
     restart: unless-stopped
     stop_grace_period: 60s
     mem_limit: 768m

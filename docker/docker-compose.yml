@@ -1,18 +1,14 @@
-# Three local nodes, published on loopback ports 8081, 8082 and 8083. From the repository root:
+# Three local nodes, published on loopback ports 8081, 8082 and 8083. compose.yaml in the repository root runs them without
+# flags. Name this file instead to add the optional files beside it, whose paths are relative to this directory:
 #
-#   docker compose -f docker/docker-compose.yml -p holdfast up -d --build
-#   curl -s http://127.0.0.1:8081/api/v1/cluster
-#   docker compose -f docker/docker-compose.yml -p holdfast kill n2
-#   docker compose -f docker/docker-compose.yml -p holdfast down       (-v deletes the data as well)
+#   docker compose -f docker/docker-compose.yml -f docker/docker-compose.monitoring.yml -p holdfast up -d
 #
-# Optional files go after this one: -f docker/docker-compose.monitoring.yml (Prometheus and Grafana), -f
-# docker/docker-compose.redis.yml. To change settings, copy .env.example to .env and add --env-file .env before "up".
-# docker-compose 1.29 also works.
+# In this form, Compose reads the .env of the repository root only with --env-file .env.
 
 x-node: &node
   image: holdfast
-  build:
-    context: ..
+  # n1 builds the image for all nodes: concurrent builds of one tag fail with the containerd image store.
+  pull_policy: never
   restart: unless-stopped
   # Longer than the server needs to transfer leadership and finish requests in progress.
   stop_grace_period: 60s
@@ -44,10 +40,16 @@ x-environment: &environment
   HOLDFAST_RAFT_ELECTION_TIMEOUT_MIN: ${HOLDFAST_RAFT_ELECTION_TIMEOUT_MIN:-500ms}
   HOLDFAST_RAFT_ELECTION_TIMEOUT_MAX: ${HOLDFAST_RAFT_ELECTION_TIMEOUT_MAX:-1s}
   HOLDFAST_JAVA_OPTS: ${HOLDFAST_JAVA_OPTS:-}
+  # Passed on only if they are set.
+  HOLDFAST_SECURITY_AUTHENTICATION:
+  HOLDFAST_SECURITY_CLUSTER_SECRET:
+  HOLDFAST_SECURITY_ADMIN_KEY:
 
 services:
   n1:
     <<: *node
+    build:
+      context: ..
     environment:
       <<: *environment
       HOLDFAST_NODE_ID: n1

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -80,6 +81,30 @@ class ContainerFilesTest {
         assertThat(read(MONITORING).at("services").asMap()).containsOnlyKeys("prometheus", "grafana");
         assertThat(read(REDIS).at("services").asMap()).containsOnlyKeys("n1", "n2", "n3", "redis");
         assertThat(read(SCALED).at("services").asMap()).containsOnlyKeys("n1", "n2", "n3", "node");
+    }
+
+    @Test
+    void topLevelFileHasTheSameNodesAndVolumes() throws IOException {
+        var top = read(Path.of("compose.yaml"));
+
+        assertThat(top.asMap()).containsOnlyKeys("services", "volumes");
+        assertThat(top.at("volumes").asMap()).isEqualTo(compose().at("volumes").asMap());
+        assertThat(top.at("services").asMap())
+                .containsOnlyKeys(NODES)
+                .allSatisfy((node, service) -> assertThat(service)
+                        .isEqualTo(Map.of("extends", Map.of("file", "docker/docker-compose.yml", "service", node))));
+    }
+
+    /** Concurrent builds of one tag fail with the containerd image store. */
+    @Test
+    void oneNodeBuildsTheImageAndNonePullsIt() throws IOException {
+        var services = compose().at("services");
+
+        assertThat(NODES)
+                .filteredOn(node -> services.at(node + ".build").isThere())
+                .containsExactly("n1");
+        assertThat(NODES)
+                .allMatch(node -> services.at(node + ".pull_policy").text().equals("never"));
     }
 
     @Test
@@ -178,6 +203,7 @@ class ContainerFilesTest {
 
         for (var same : List.of(
                 "image",
+                "pull_policy",
                 "restart",
                 "stop_grace_period",
                 "mem_limit",
