@@ -67,7 +67,18 @@ final class Packages {
 
     private static final Map<String, Set<String>> MAY_IMPORT = Map.ofEntries(
             Map.entry("", Set.of("cluster", "startup")),
-            Map.entry("startup", Set.of("core", SESSION, "cluster", "raft.backup")),
+            Map.entry(
+                    "startup",
+                    Set.of(
+                            "core",
+                            SESSION,
+                            NODES,
+                            "cluster",
+                            "store",
+                            "raft.config",
+                            "raft.transport",
+                            "raft.peer",
+                            "raft.backup")),
             Map.entry("core", Set.of()),
             Map.entry(SESSION, Set.of("core")),
             Map.entry("replica", Set.of("core", SESSION)),
