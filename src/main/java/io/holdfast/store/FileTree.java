@@ -1,11 +1,9 @@
 package io.holdfast.store;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 
 /** Operations on whole directories: delete, force to disk, last modification. */
@@ -51,8 +49,6 @@ final class FileTree {
     }
 
     static void forceFile(Path file) throws IOException {
-        try (var channel = FileChannel.open(file, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        Platform.CURRENT.force(file);
     }
 }

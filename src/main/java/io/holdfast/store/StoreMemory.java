@@ -5,12 +5,9 @@ import io.holdfast.core.UsageReport;
 import io.holdfast.core.UsageSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Cache;
 import org.rocksdb.LRUCache;
-import org.rocksdb.NativeLibraryLoader;
-import org.rocksdb.RocksDB;
 import org.rocksdb.WriteBufferManager;
 
 /**
@@ -54,17 +51,11 @@ public final class StoreMemory implements AutoCloseable, UsageSource {
         return new Shared(known, buffers, heapBytes);
     }
 
-    /**
-     * Loads the native library and deletes its unpacked file at once, because every killed node would leave one behind.
-     */
     private static void loadLibrary() {
         try {
-            var directory = Files.createTempDirectory("holdfast-native");
-            NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
-            RocksDB.loadLibrary();
-            FileTree.delete(directory);
+            NativeLibrary.load();
         } catch (IOException e) {
-            throw new UncheckedIOException("the native library of RocksDB cannot be unpacked to java.io.tmpdir", e);
+            throw new UncheckedIOException("cannot load the native library of RocksDB through java.io.tmpdir", e);
         }
     }
 

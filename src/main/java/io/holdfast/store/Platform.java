@@ -1,0 +1,36 @@
+package io.holdfast.store;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/** The differences between operating systems. Linux and macOS have none that matter to a node. */
+public enum Platform {
+    POSIX,
+    WINDOWS;
+
+    public static final Platform CURRENT = System.getProperty("os.name", "").startsWith("Windows") ? WINDOWS : POSIX;
+
+    /** Syncs a file or a directory. Windows cannot open a directory, and syncs only files that are open for writing. */
+    void force(Path file) throws IOException {
+        if (this == WINDOWS && Files.isDirectory(file)) {
+            return;
+        }
+        try (var channel =
+                FileChannel.open(file, this == WINDOWS ? StandardOpenOption.WRITE : StandardOpenOption.READ)) {
+            channel.force(true);
+        }
+    }
+
+    /** Whether the file of a native library can be deleted while a process has it loaded. */
+    boolean canDeleteLoadedLibrary() {
+        return this == POSIX;
+    }
+
+    /** Whether files have a numeric owner and a mode. On Windows, the user's profile is private instead. */
+    public boolean hasFileModes() {
+        return this == POSIX;
+    }
+}
