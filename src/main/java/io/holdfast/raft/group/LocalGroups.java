@@ -13,6 +13,7 @@ import io.holdfast.raft.storage.DataDirectory;
 import io.holdfast.raft.storage.LogBudget;
 import io.holdfast.raft.storage.SharedStorage;
 import io.holdfast.store.DurableIndex;
+import io.holdfast.store.FormerMembership;
 import io.holdfast.store.Identity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -235,7 +236,7 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
     /** Opens a group on an empty disk, without members: the leader will send the configuration. */
     public void open(RatisServer ratisServer, LocalGroup group, PeerResponse.Admission admission) {
         if (data.formerMembership(group.name()) == null) {
-            group.open(ratisServer, List.of());
+            create(ratisServer, group, List.of());
         } else {
             var durableIndex = durableIndex(group);
             long enough = data.comeBack(group.name(), group.id(), durableIndex, admission.term(), admission.index());
@@ -244,6 +245,31 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
             durableIndex.storeAtOnceUntil(enough);
             returning.put(group.id().toByteString(), () -> durableIndex.value() < enough);
             group.reopen(ratisServer);
+        }
+    }
+
+    /**
+     * Creates a group on an empty disk. A replica that failed to start cannot be started again, so the node must exit. Its
+     * directory is deleted, because the next start would take it for a group without members.
+     */
+    public void create(RatisServer ratisServer, LocalGroup group, List<RaftPeer> peers) {
+        if (sharedStorage.failure() instanceof UncheckedIOException earlier) {
+            throw earlier;
+        }
+        boolean wasEmpty = !data.hasLog(group.id());
+        try {
+            group.open(ratisServer, peers);
+        } catch (RuntimeException e) {
+            // After an interrupt, the group may still be starting.
+            boolean isAbandoned = !Thread.currentThread().isInterrupted() && group.division() == null;
+            if (wasEmpty && isAbandoned && data.hasLog(group.id()) && data.storedTerm(group.id()) == 0) {
+                FormerMembership.deleteGroup(data.directory(group.id()));
+                // A lack of threads has an exit code of its own.
+                if (!ratisServer.hasLostThread()) {
+                    sharedStorage.failed(unwritable(group.name(), e));
+                }
+            }
+            throw e;
         }
     }
 

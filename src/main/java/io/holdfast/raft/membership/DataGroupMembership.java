@@ -122,7 +122,7 @@ public final class DataGroupMembership {
         List<RaftPeer> founders = identity.founders().keySet().stream()
                 .map(context.members()::founder)
                 .toList();
-        group.open(ratisServer, founders);
+        context.groups().create(ratisServer, group, founders);
     }
 
     private LocalGroup group() {
