@@ -134,7 +134,9 @@ events() {
   fetch "$path&limit=1"
   for node in $ASKED; do
     if http -s -m 2 -o /dev/null "${node%/}/api/v1/cluster"; then
-      http -sN -H 'Accept: text/event-stream' "${node%/}/api/v1$path" | sed -un 's/^data: //p'
+      http -sN -H 'Accept: text/event-stream' "${node%/}/api/v1$path" | while IFS= read -r line; do
+        case $line in 'data: '*) say "${line#data: }" ;; esac
+      done
       return
     fi
   done

@@ -93,7 +93,7 @@ json() {
       last = ARGC - 1
       ARGC = 1
     }
-    { input = input $0 "\n" }
+    { input = input $0 " " } # not a line break, at which the awk of macOS would also split
     END {
       parts = split(input, part, "\"")
       for (p = 1; p <= parts; p++) {
