@@ -37,8 +37,8 @@ public record StartFailure(String message, int exitCode) {
     /** The exit code if this user may not read or write a file that the node needs. */
     static final int ACCESS_DENIED = 77;
 
-    /** The exit code if a file may only be late, as on a volume that is not mounted yet. A service is then restarted. */
-    static final int FILE_UNUSABLE = 1;
+    /** The exit code if a file, an address or a port may become available later. A service is then restarted. */
+    static final int RESOURCE_UNAVAILABLE = 1;
 
     private static final Pattern SSL_BUNDLE_CLASS =
             Pattern.compile("org\\.springframework\\.boot\\.(autoconfigure\\.)?ssl\\.");
@@ -68,14 +68,14 @@ public record StartFailure(String message, int exitCode) {
                 return new StartFailure(explain(malformed), CONFIGURATION_REFUSED);
             }
             if (cause instanceof ConfigDataException unusable) {
-                return new StartFailure(String.valueOf(unusable.getMessage()), FILE_UNUSABLE);
+                return new StartFailure(String.valueOf(unusable.getMessage()), RESOURCE_UNAVAILABLE);
             }
             if (isThrownBySslBundle(cause)) {
                 return new StartFailure(
                         "a certificate or key cannot be loaded (%s); check the files named under spring.ssl.bundle"
                                 .formatted(NestedExceptionUtils.getMostSpecificCause(cause)
                                         .getMessage()),
-                        FILE_UNUSABLE);
+                        RESOURCE_UNAVAILABLE);
             }
         }
         return null;
