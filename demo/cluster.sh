@@ -22,10 +22,6 @@ prepare_tour() {
   trap 'end_tour >&4 2>&4' EXIT
   trap 'exit 130' INT TERM HUP PIPE
   read_settings
-  install_jar
-  unpack
-  # Recording classes for later starts would only slow down n1.
-  if [ -d "$UNPACKED" ] && [ ! -L "$UNPACKED" ]; then : >"$UNPACKED/no-cache"; fi
   if command -v redis-server >/dev/null; then start_redis "$base"; fi
 }
 

@@ -35,7 +35,7 @@ public class HoldfastApplication {
         }
         UnsafeAccess.suppressWarning();
         JarCommands.run(List.of(args), System.out, System.err).ifPresent(System::exit);
-        var loader = NestedJar.replacementLoader(System.err);
+        var loader = NestedJar.replacementLoader(List.of(args), System.err);
         if (loader.isPresent()) {
             Thread.currentThread().setContextClassLoader(loader.get());
             loader.get()

@@ -57,6 +57,18 @@ class LauncherRequestsTest {
 
     @ParameterizedTest
     @CsvSource({
+        "HOLDFAST_PORT_2=${HOLDFAST_URL##*:} HOLDFAST_URL= ./holdfast queue stats jobs, /api/v1/queues/jobs/stats",
+        "HOLDFAST_PORT_2=${HOLDFAST_URL##*:} HOLDFAST_URL= ./holdfast status,           /api/v1/cluster",
+        "./holdfast status,                                                             /api/v1/cluster"
+    })
+    void withoutALocalClusterCommandsReachThePublishedNodes(String command, String path) {
+        launcher.shell(TIMEOUT, command);
+
+        assertThat(node.requests()).first().asString().contains(path);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "queue create,   PUT    /api/v1/queues/%s",
         "queue stats,    GET    /api/v1/queues/%s/stats",
         "queue peek,     GET    /api/v1/queues/%s/messages?limit=100&state=all",

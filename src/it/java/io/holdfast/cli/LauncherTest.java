@@ -110,6 +110,18 @@ class LauncherTest {
         assertThat(up.output()).contains(message);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ln() { echo 'not supported' >&2; return 1; }; export -f ln | (not supported)
+            export OSTYPE=msys                                         | docker compose up -d
+            """)
+    void upFailsWithoutSymbolicLinks(String preparation, String message) {
+        var up = launcher.shell(TIMEOUT, preparation + "; ./holdfast up");
+
+        assertThat(up.exitCode()).isEqualTo(1);
+        assertThat(up.output()).contains(message);
+    }
+
     @Test
     void failedBuildReportsTheCause() throws IOException {
         var wrapper = Files.writeString(home.resolve("mvnw"), """

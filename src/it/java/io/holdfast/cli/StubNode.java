@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -15,15 +14,13 @@ import java.util.stream.Stream;
 
 /**
  * Replaces the server in tests of the launcher. It begins to answer the launcher's requests shortly after startup,
- * and prints the AOT cache option and the data group count that it was given. It also replaces the JVM that records
- * classes and assembles the AOT cache. Environment variables select a fault:
+ * and prints the archive option and the data group count that it was given. Environment variables select a fault:
  *
  * <ul>
  * <li>{@code STUB_NODE=another}: another cluster is using the node's port
  * <li>{@code STUB_NODE=slow}: shutdown takes several seconds
  * <li>{@code STUB_NODE=stuck}: shutdown takes minutes
- * <li>{@code STUB_ASSEMBLY=slow}: assembling the cache takes minutes
- * <li>{@code STUB_ASSEMBLY=broken}: assembling the cache fails
+ * <li>{@code STUB_JAR=old}: the jar provides no options for the launcher
  * </ul>
  */
 final class StubNode {
@@ -31,17 +28,10 @@ final class StubNode {
     private static final int START_MILLIS = 200;
     private static final long SLOW_MILLIS = 3_000;
     private static final long STUCK_MILLIS = 120_000;
-    private static final String AOT_OPTION = "-XX:AOT";
-    private static final String CACHE = "-XX:AOTCache=";
-    private static final String RECORD = "-XX:AOTConfiguration=";
 
     private StubNode() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        if (List.of(arguments).contains("-XX:AOTMode=create")) {
-            assemble(Path.of(option(RECORD, arguments)), Path.of(option(CACHE, arguments)));
-            return;
-        }
         boolean another = "another".equals(System.getenv("STUB_NODE"));
         if ("slow".equals(System.getenv("STUB_NODE"))) {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> takeTime(SLOW_MILLIS)));
@@ -53,14 +43,10 @@ final class StubNode {
                 InetAddress.getLoopbackAddress(), Integer.parseInt(option("--server.port=", arguments)));
         System.out.println("cache: "
                 + Stream.of(arguments)
-                        .filter(argument -> argument.startsWith(AOT_OPTION))
+                        .filter(argument -> argument.startsWith("-XX:DumpLoadedClassList="))
                         .findFirst()
                         .orElse("none"));
         System.out.println("data groups: " + System.getenv("HOLDFAST_DATA_GROUPS"));
-        Stream.of(arguments)
-                .filter(argument -> argument.startsWith(RECORD))
-                .map(argument -> Path.of(argument.substring(argument.indexOf('=') + 1)))
-                .forEach(StubNode::recordAtEnd);
         Thread.sleep(START_MILLIS);
         long pid = another ? 1 : ProcessHandle.current().pid();
         var server = HttpServer.create(address, 50);
@@ -87,36 +73,18 @@ final class StubNode {
         }
     }
 
-    private static void assemble(Path record, Path cache) throws IOException, InterruptedException {
-        var fault = System.getenv("STUB_ASSEMBLY");
-        if ("slow".equals(fault)) {
-            Thread.sleep(STUCK_MILLIS);
-        }
-        if ("broken".equals(fault)) {
-            System.exit(1);
-        }
-        Files.copy(record, cache);
-    }
-
-    private static void recordAtEnd(Path record) {
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            try {
-                Files.writeString(record, "classes");
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }));
-    }
-
-    /**
-     * Creates a fake Java home whose {@code java} runs this class instead of a jar, and unpacks a jar by copying it.
-     */
+    /** Creates a fake Java home whose {@code java} runs this class instead of a jar, and never finishes an archive. */
     static Path javaHome(Path directory) throws IOException {
         var java = Files.createDirectories(directory.resolve("bin")).resolve("java");
         Files.writeString(directory.resolve("release"), "JAVA_VERSION=\"25\"\n");
         Files.writeString(java, """
                 #!/bin/sh
-                case "$3" in -Djarmode=tools) mkdir "$8" && cp "$5" "$8" && exit ;; esac
+                case "${STUB_JAR:-} $6 $8" in
+                  old*LauncherCache*) exit 1 ;;
+                  *LauncherCache\\ options)
+                    mkdir -p "$9" && printf '%%s\\n' '-XX:DumpLoadedClassList=a b' -jar copy >"$9/options"; exit ;;
+                  *LauncherCache\\ archive) while sleep 0.1; do :; done ;;
+                esac
                 exec '%s/bin/java' -Xshare:auto -XX:TieredStopAtLevel=1 "$1" -cp '%s' %s "$@"
                 """.formatted(
                         System.getProperty("java.home"),

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -63,6 +62,7 @@ class DisposableNodeIT {
         assertThat(http.post("/api/v1/sessions", "{}").status()).isEqualTo(201);
         assertThat(read("err")).contains("node=chosen").doesNotContain("cannot be written", "[error]");
         assertThat(work.resolve("real")).doesNotExist();
+        assertThat(Path.of(environment.get(CACHE))).isDirectoryRecursivelyContaining("glob:**-*.jsa");
         parent.destroyForcibly();
         awaitCleanup();
     }
@@ -83,26 +83,6 @@ class DisposableNodeIT {
         terminate(startUntilTheNodeRuns());
 
         assertThat(read("err")).contains("set " + CACHE + " to a writable directory");
-    }
-
-    @Test
-    void damagedCacheEntryIsReplacedAndUnusedOnesAreDeleted(@TempDir Path cache) throws Exception {
-        environment.put(CACHE, cache.toString());
-        terminate(startUntilTheNodeRuns());
-        var jar =
-                cache.toFile().listFiles(file -> file.isDirectory())[0].toPath().resolve("holdfast.jar");
-        Files.delete(jar);
-        var unused = cache.resolve("disposable-00000000-0000-0000-0000-000000000000");
-        var foreign = cache.resolve("disposable-notes");
-        for (var directory : List.of(unused, foreign)) {
-            Files.setLastModifiedTime(Files.createDirectory(directory), FileTime.fromMillis(0));
-        }
-
-        terminate(startUntilTheNodeRuns());
-
-        assertThat(jar).exists();
-        assertThat(unused).doesNotExist();
-        assertThat(foreign).exists();
     }
 
     /** @param script a shell script, whose arguments are the command */

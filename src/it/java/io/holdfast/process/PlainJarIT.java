@@ -120,7 +120,7 @@ class PlainJarIT {
             Eventually.until(() -> Stream.of(work.resolve("cache").toFile())
                     .flatMap(PlainJarIT::children)
                     .flatMap(PlainJarIT::children)
-                    .anyMatch(copy -> new File(copy, "classes.jar").exists()));
+                    .anyMatch(copy -> new File(copy, ".lock").exists()));
         } finally {
             process.destroyForcibly().waitFor();
         }

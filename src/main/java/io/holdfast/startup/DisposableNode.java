@@ -1,11 +1,15 @@
 package io.holdfast.startup;
 
 import io.holdfast.cluster.NodeRuntime;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.concurrent.locks.LockSupport;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -15,7 +19,6 @@ import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.web.server.Ssl;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
-import org.springframework.util.FileSystemUtils;
 
 /** Connects a node to the {@link DisposableCommand} that started it: reports the URL, and ends with the command. */
 public final class DisposableNode implements ApplicationListener<ApplicationReadyEvent> {
@@ -76,9 +79,10 @@ public final class DisposableNode implements ApplicationListener<ApplicationRead
             // A broken pipe has the same meaning.
         }
         for (int attempt = 0; attempt < DELETE_ATTEMPTS; attempt++) {
-            try {
-                FileSystemUtils.deleteRecursively(directory);
-            } catch (IOException _) {
+            // Continues after a failure, because Windows does not delete some files of a running process.
+            try (var files = Files.walk(directory)) {
+                files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
+            } catch (IOException | UncheckedIOException _) {
                 // The node has created or removed a file meanwhile.
             }
         }

@@ -15,6 +15,9 @@ import org.springframework.util.FileSystemUtils;
 /** Owns the directory and the JVMs of a disposable node, and discards them when this process or its parent ends. */
 final class DisposableWorkspace implements AutoCloseable {
 
+    static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
     private static final Duration PARENT_CHECK_INTERVAL = Duration.ofMillis(200);
 
     /** Spring reads every variable as a property, and those of the application under test are not for the node. */
@@ -24,7 +27,7 @@ final class DisposableWorkspace implements AutoCloseable {
     private static final Pattern INHERITED_OPTIONS = Pattern.compile("-Xmx.*|-Djavax\\.net\\.ssl\\..*");
 
     /** Favors a fast start over throughput, and keeps the JVM's messages off standard output. */
-    private static final List<String> JVM_OPTIONS = List.of(
+    static final List<String> JVM_OPTIONS = List.of(
             "-Xmx512m",
             "-XX:InitialRAMPercentage=5",
             "-XX:+UseSerialGC",
@@ -73,7 +76,7 @@ final class DisposableWorkspace implements AutoCloseable {
     synchronized Process startJava(List<String> arguments) throws IOException, InterruptedException {
         requireOpen();
         var command = new ArrayList<String>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(JAVA);
         command.addAll(JVM_OPTIONS);
         command.add("-Djava.io.tmpdir=" + directory);
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
@@ -90,8 +93,8 @@ final class DisposableWorkspace implements AutoCloseable {
     }
 
     /** Runs a JVM to its end, and throws unless it succeeds. */
-    void runJava(String... arguments) throws IOException, InterruptedException {
-        var process = startJava(List.of(arguments));
+    void runJava(List<String> arguments) throws IOException, InterruptedException {
+        var process = startJava(arguments);
         process.getInputStream().transferTo(err);
         int code = process.waitFor();
         requireOpen();

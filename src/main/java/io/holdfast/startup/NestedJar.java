@@ -3,7 +3,6 @@ package io.holdfast.startup;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,9 +16,8 @@ public final class NestedJar {
     private NestedJar() {}
 
     /** Returns the loader with which to run the application; empty to keep the current one. */
-    public static Optional<ClassLoader> replacementLoader(PrintStream err) {
-        var source = NestedJar.class.getProtectionDomain().getCodeSource();
-        if (source == null || !source.getLocation().toString().startsWith("jar:nested:")) {
+    public static Optional<ClassLoader> replacementLoader(List<String> arguments, PrintStream err) {
+        if (!isInUse()) {
             return Optional.empty();
         }
         var jar = System.getProperty("java.class.path");
@@ -27,19 +25,20 @@ public final class NestedJar {
             // Another launcher may have added libraries, which an unpacked copy would lack.
             return warn(err, "start it with \"java -jar\"");
         }
-        var failures = new ArrayList<IOException>();
-        var temporary = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
-        for (var parent : List.of(StartupCache.userCaches(System.getenv()), temporary)) {
-            try {
-                // The home of a user without a name is "?".
-                if (parent.isAbsolute()) {
-                    return Optional.of(UnpackedJar.open(Path.of(jar), PrivateDirectory.in(parent)));
-                }
-            } catch (IOException e) {
-                failures.add(e);
-            }
+        try {
+            return Optional.of(CacheLocations.unpack(Path.of(jar), arguments, System.getenv()));
+        } catch (IOException e) {
+            return warn(
+                    err,
+                    "set XDG_CACHE_HOME to a directory that only this user can write, or extract the jar with"
+                            + " \"java -Djarmode=tools -jar\" " + e.getMessage());
         }
-        return warn(err, "set XDG_CACHE_HOME to a directory that only this user can write " + failures);
+    }
+
+    /** Whether this class was loaded from the executable jar. */
+    static boolean isInUse() {
+        var source = NestedJar.class.getProtectionDomain().getCodeSource();
+        return source != null && source.getLocation().toString().startsWith("jar:nested:");
     }
 
     private static Optional<ClassLoader> warn(PrintStream err, String remedy) {

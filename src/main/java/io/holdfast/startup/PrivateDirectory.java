@@ -1,5 +1,6 @@
 package io.holdfast.startup;
 
+import io.holdfast.store.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -9,8 +10,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 /** Provides a directory that no other user can write or replace, so that classes can be loaded from it. */
 final class PrivateDirectory {
 
+    private static final String NAME = "holdfast-jars";
     private static final int ROOT = 0;
-    private static final int WRITABLE_BY_OTHERS = 0022;
+    private static final int WRITABLE_BY_GROUP = 0020;
+    private static final int WRITABLE_BY_OTHERS = 0002;
 
     /** In such a directory, only the owner of an entry can rename or delete it. */
     private static final int STICKY = 01000;
@@ -23,8 +26,17 @@ final class PrivateDirectory {
      * @throws IOException also if another user can change the directory or one of its ancestors
      */
     static Path in(Path parent) throws IOException {
-        if (!parent.getFileSystem().supportedFileAttributeViews().contains("unix")) {
-            throw new IOException("the permissions of " + parent + " cannot be checked on this platform");
+        return create(parent, WRITABLE_BY_GROUP | WRITABLE_BY_OTHERS);
+    }
+
+    /** Like {@link #in}, for a data directory. Its group is trusted, since a volume is often writable only that way. */
+    static Path sharedWithGroupIn(Path parent) throws IOException {
+        return create(parent, WRITABLE_BY_OTHERS);
+    }
+
+    private static Path create(Path parent, int forbiddenModes) throws IOException {
+        if (!Platform.CURRENT.hasFileModes()) {
+            return Files.createDirectories(parent.toAbsolutePath().resolve(NAME));
         }
         var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
         var real = Files.createDirectories(parent, ownerOnly).toRealPath();
@@ -32,14 +44,14 @@ final class PrivateDirectory {
         for (var ancestor = real; ancestor != null; ancestor = ancestor.getParent()) {
             int owner = attribute(ancestor, "uid");
             int mode = attribute(ancestor, "mode");
-            if ((owner != user && owner != ROOT) || ((mode & WRITABLE_BY_OTHERS) != 0 && (mode & STICKY) == 0)) {
+            if ((owner != user && owner != ROOT) || ((mode & forbiddenModes) != 0 && (mode & STICKY) == 0)) {
                 throw new IOException("another user can write " + ancestor);
             }
         }
-        var directory = Files.createDirectories(real.resolve("holdfast-jars-" + user), ownerOnly);
+        var directory = Files.createDirectories(real.resolve(NAME + "-" + user), ownerOnly);
         if (attribute(directory, "uid") != user
                 || Files.isSymbolicLink(directory)
-                || !Files.getPosixFilePermissions(directory).equals(ownerOnly.value())) {
+                || (attribute(directory, "mode") & forbiddenModes) != 0) {
             throw new IOException(directory + " must be a directory of this user with the mode 700");
         }
         return directory;

@@ -3,14 +3,18 @@ package io.holdfast.startup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.zip.ZipEntry;
@@ -28,7 +32,7 @@ class UnpackedJarTest {
     private Path work;
 
     @ParameterizedTest
-    @ValueSource(strings = {"classes.jar", "classes.crc", "library.jar"})
+    @ValueSource(strings = {"holdfast.jar", "holdfast.crc", "library.jar"})
     void fileIsWrittenAgainOnlyIfItIsDamagedOrMissing(String name) throws Exception {
         var jar = build("one");
         var file = load(jar).resolve(name);
@@ -45,7 +49,7 @@ class UnpackedJarTest {
     }
 
     @Test
-    void copyOfAnotherBuildIsDeletedOnceItsProcessHasEnded() throws Exception {
+    void copyOfAnOlderBuildIsDeletedOnceItsProcessHasEnded() throws Exception {
         var jar = build("one");
         var copy = load(jar);
         var command = new ProcessBuilder(
@@ -59,14 +63,54 @@ class UnpackedJarTest {
             assertThat(holder.inputReader(UTF_8).readLine()).isEqualTo("opened");
             load(jar);
             load(build("two"));
+            Files.setLastModifiedTime(copy.resolve(".lock"), FileTime.fromMillis(0));
+            load(build("three"));
             assertThat(copy).exists();
         } finally {
             holder.destroyForcibly().waitFor();
         }
 
+        var foreign = Files.createDirectory(copy.resolveSibling(new UUID(0, 0).toString()));
+        var previous = load(build("three"));
         load(build("two"));
 
         assertThat(copy).doesNotExist();
+        assertThat(List.of(foreign, previous)).allMatch(Files::exists);
+    }
+
+    /** A path with a NUL character is as invalid as one that the locale cannot encode. */
+    @Test
+    void dataDirectoryIsUsedIfTheUserHasNoCache() throws IOException {
+        var data = Files.setAttribute(Files.createDirectory(work.resolve("data")), "unix:mode", 02775);
+        var arguments = List.of("--holdfast.node.data-dir=" + data);
+
+        try (var copy = CacheLocations.unpack(build("one"), arguments, Map.of("XDG_CACHE_HOME", "\0"))) {
+            assertThat(copy.jar()).startsWith(data);
+        }
+    }
+
+    @Test
+    void longestClassListIsArchivedForTheSameJvmOptions() throws Exception {
+        try (var copy = UnpackedJar.open(build("one"), work)) {
+            var archive = new ClassArchive(copy, List.of("-Xmx1g"));
+            archive.write(_ -> fail("no node has listed its classes"));
+            var list = archive.jvmOption().replace("-XX:DumpLoadedClassList=", "");
+            Files.writeString(Path.of(list.replace("%p", "1")), "A\n");
+            Files.writeString(Path.of(list.replace("%p", "2")), "A\nB\nunfinished");
+
+            archive.write(arguments -> Files.copy(pathIn(arguments.get(2)), pathIn(arguments.get(3))));
+
+            assertThat(archive.jvmOption()).startsWith("-XX:SharedArchiveFile=");
+            assertThat(pathIn(archive.jvmOption())).hasContent("A\nB\n");
+            assertThat(copy.jar().getParent()).isDirectoryNotContaining("glob:**.classlist");
+            assertThat(new ClassArchive(copy, List.of("-Xmx2g")).exists()).isFalse();
+            Files.setLastModifiedTime(copy.jar(), FileTime.fromMillis(0));
+            assertThat(new ClassArchive(copy, List.of("-Xmx1g")).exists()).isFalse();
+        }
+    }
+
+    private static Path pathIn(String option) {
+        return Path.of(option.substring(option.indexOf('=') + 1));
     }
 
     @Test
@@ -105,7 +149,7 @@ class UnpackedJarTest {
             assertThat(loader.getResourceAsStream("own.txt"))
                     .hasContent(jar.getFileName().toString());
             assertThat(loader.getResourceAsStream("library.txt")).hasContent("library");
-            return Path.of(loader.getURLs()[0].toURI()).getParent();
+            return loader.jar().getParent();
         }
     }
 
@@ -118,7 +162,9 @@ class UnpackedJarTest {
 
     private static byte[] jar(Map<String, byte[]> entries) throws IOException {
         var bytes = new ByteArrayOutputStream();
-        try (var jar = new JarOutputStream(bytes, new Manifest())) {
+        var manifest =
+                new Manifest(new ByteArrayInputStream("Manifest-Version: 1.0\nStart-Class: A\n".getBytes(UTF_8)));
+        try (var jar = new JarOutputStream(bytes, manifest)) {
             for (var entry : entries.entrySet()) {
                 jar.putNextEntry(new ZipEntry(entry.getKey()));
                 jar.write(entry.getValue());
