@@ -33,3 +33,30 @@ jobs:
         with:
           name: logs-${{ matrix.stage }}
           path: target/ci/*.log
+
+  platform:
+    name: ${{ matrix.system }}
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [windows-2025, macos-15]
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 22
+      - uses: actions/setup-python@v7
+        with:
+          python-version: "3.11"
+      - run: ./mvnw -B -ntp package -Pquick
+      - run: python -m pip install ./clients/python
+      - run: .ci/check-platform
