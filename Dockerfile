@@ -19,7 +19,7 @@ ARG REVISION=""
 RUN if [ -f prebuilt.jar ]; then install -D prebuilt.jar target/holdfast.jar; else mvn -B -ntp -q -Pquick package "-Dholdfast.commit=$REVISION"; fi
 COPY docker/trim ./
 RUN java -Djarmode=tools -jar target/holdfast.jar extract --layers --destination layers \
-    && ./trim layers/dependencies/lib
+    && sh trim layers/dependencies/lib
 
 FROM eclipse-temurin:25-jre AS node
 # The group root may write /data: a container that runs as a user without a name, as on OpenShift, is in that group.
@@ -34,13 +34,15 @@ COPY --from=build /build/layers/spring-boot-loader/ ./
 COPY --from=build /build/layers/snapshot-dependencies/ ./
 COPY --from=build /build/layers/application/ ./
 COPY docker/start docker/healthy docker/memory ./bin/
+# A checkout from a ZIP file may have no file modes.
+RUN chmod 755 bin/*
 USER 10001:10001
 
 # A run that is thrown away but for the AOT cache: classes read and linked in advance, for about half the time and
 # processor work of a start. A JVM that finds the cache unfit goes on without it.
 FROM node AS trained
 COPY docker/train ./bin/
-RUN bin/train /tmp/holdfast.aot
+RUN bash bin/train /tmp/holdfast.aot
 
 FROM node
 COPY --from=trained /tmp/holdfast.aot ./
