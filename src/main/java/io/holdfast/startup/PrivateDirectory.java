@@ -12,8 +12,9 @@ final class PrivateDirectory {
 
     private static final String NAME = "holdfast-jars";
     private static final int ROOT = 0;
-    private static final int WRITABLE_BY_GROUP = 0020;
-    private static final int WRITABLE_BY_OTHERS = 0002;
+    private static final int GROUP = 0070;
+    private static final int OTHERS = 0007;
+    private static final int WRITABLE = 0222;
 
     /** In such a directory, only the owner of an entry can rename or delete it. */
     private static final int STICKY = 01000;
@@ -26,15 +27,16 @@ final class PrivateDirectory {
      * @throws IOException also if another user can change the directory or one of its ancestors
      */
     static Path in(Path parent) throws IOException {
-        return create(parent, WRITABLE_BY_GROUP | WRITABLE_BY_OTHERS);
+        return create(parent, GROUP | OTHERS);
     }
 
     /** Like {@link #in}, for a data directory. Its group is trusted, since a volume is often writable only that way. */
     static Path sharedWithGroupIn(Path parent) throws IOException {
-        return create(parent, WRITABLE_BY_OTHERS);
+        return create(parent, OTHERS);
     }
 
-    private static Path create(Path parent, int forbiddenModes) throws IOException {
+    /** @param untrusted the bits of a mode that belong to untrusted users */
+    private static Path create(Path parent, int untrusted) throws IOException {
         if (!Platform.CURRENT.hasFileModes()) {
             return Files.createDirectories(parent.toAbsolutePath().resolve(NAME));
         }
@@ -44,14 +46,14 @@ final class PrivateDirectory {
         for (var ancestor = real; ancestor != null; ancestor = ancestor.getParent()) {
             int owner = attribute(ancestor, "uid");
             int mode = attribute(ancestor, "mode");
-            if ((owner != user && owner != ROOT) || ((mode & forbiddenModes) != 0 && (mode & STICKY) == 0)) {
+            if ((owner != user && owner != ROOT) || ((mode & untrusted & WRITABLE) != 0 && (mode & STICKY) == 0)) {
                 throw new IOException("another user can write " + ancestor);
             }
         }
         var directory = Files.createDirectories(real.resolve(NAME + "-" + user), ownerOnly);
         if (attribute(directory, "uid") != user
                 || Files.isSymbolicLink(directory)
-                || (attribute(directory, "mode") & forbiddenModes) != 0) {
+                || (attribute(directory, "mode") & untrusted) != 0) {
             throw new IOException(directory + " must be a directory of this user with the mode 700");
         }
         return directory;
