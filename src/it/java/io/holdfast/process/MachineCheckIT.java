@@ -7,8 +7,10 @@ import io.holdfast.harness.PackagedJar;
 import io.holdfast.testing.Ports;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,17 +37,21 @@ class MachineCheckIT {
             server.address=192.0.2.1                              |  1 | set server.address to an address of
             java.io.tmpdir=file                                   |  1 | set -Djava.io.tmpdir to a directory
             os.arch=s390x                                         |  1 | cannot load the native library of RocksDB
+            holdfast.node.data-dir=busy                           |  1 | stop it, or set holdfast.node.data-dir
             holdfast.node.data-dir=file                           | 74 | set holdfast.node.data-dir to a directory
             """)
     void startEndsWithOneLineAndLeavesNoData(String setting, int exitCode, String message) throws Exception {
         Files.createFile(work.resolve("file"));
         var temporary = Files.createDirectory(work.resolve("tmp"));
+        var lock = Files.createDirectories(work.resolve("busy/raft/group")).resolve("in_use.lock");
         var output = work.resolve("output");
         var jar = PackagedJar.prepared();
         var command = new ArrayList<>(
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(jar.jvmOptions());
-        try (var taken = new ServerSocket(Ports.free(), 1, InetAddress.getLoopbackAddress())) {
+        try (var taken = new ServerSocket(Ports.free(), 1, InetAddress.getLoopbackAddress());
+ var otherNode = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+ var _ = otherNode.lock()) {
             var http = Integer.toString(Ports.free());
             command.addAll(List.of(
                     "-Djava.io.tmpdir=" + temporary,

@@ -5,23 +5,28 @@ import io.holdfast.raft.config.ClusterProperties;
 import io.holdfast.raft.config.NodeProperties;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.transport.PeerAddress;
+import io.holdfast.store.GroupCopy;
 import io.holdfast.store.NativeLibrary;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ExitCodeGenerator;
 import org.springframework.boot.context.event.ApplicationPreparedEvent;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Checks the ports, the addresses, the temporary directory and the native library before the node is built, so that a
- * failure leaves no data and no half-formed cluster. The node checks its data directory as its own first step.
+ * Checks the ports, the addresses, the directories and the native library before the node is built, so that a failure
+ * leaves no data and no half-formed cluster. The node itself checks the access to its data directory, as its first step.
  */
 public final class MachineCheck implements ApplicationListener<ApplicationPreparedEvent> {
 
@@ -46,9 +51,15 @@ public final class MachineCheck implements ApplicationListener<ApplicationPrepar
 
     @Override
     public void onApplicationEvent(ApplicationPreparedEvent event) {
-        var settings = Binder.get(event.getApplicationContext().getEnvironment());
+        var environment = event.getApplicationContext().getEnvironment();
+        var settings = new Binder(
+                ConfigurationPropertySources.get(environment),
+                new PropertySourcesPlaceholdersResolver(environment),
+                null,
+                editors -> editors.registerCustomEditor(Path.class, new FilePathEditor()));
         var node = settings.bindOrCreate("holdfast.node", NodeProperties.class);
         checkTogether(listeners(settings, node));
+        checkUnused(Objects.requireNonNull(node.dataDir()));
         checkTemporaryDirectory();
         if (node.role() != NodeRole.EDGE) {
             loadNativeLibrary();
@@ -127,6 +138,22 @@ public final class MachineCheck implements ApplicationListener<ApplicationPrepar
         }
     }
 
+    /** The node would repair and clean up the files of the other one before Ratis notices its locks. */
+    private static void checkUnused(Path dataDir) {
+        try (var groups = Files.newDirectoryStream(dataDir.resolve("raft"))) {
+            for (var group : groups) {
+                if (GroupCopy.isInUse(group)) {
+                    throw new UnmetRequirementException(
+                            "another node is running in %s; stop it, or set holdfast.node.data-dir to another directory"
+                                    .formatted(dataDir.toAbsolutePath()),
+                            null);
+                }
+            }
+        } catch (IOException _) {
+            // The directory is new, or the node will report why it cannot use it.
+        }
+    }
+
     private static void checkTemporaryDirectory() {
         try {
             Files.delete(Files.createTempFile("holdfast", null));
@@ -142,14 +169,10 @@ public final class MachineCheck implements ApplicationListener<ApplicationPrepar
         try {
             NativeLibrary.load();
         } catch (IOException e) {
+            var platform = System.getProperty("os.name") + " on " + System.getProperty("os.arch");
             throw new UnmetRequirementException(
-                    "cannot load the native library of RocksDB for %s on %s (%s); mount %s without noexec and with"
-                                    .formatted(
-                                            System.getProperty("os.name"),
-                                            System.getProperty("os.arch"),
-                                            e.getMessage(),
-                                            System.getProperty("java.io.tmpdir"))
-                            + " free space, or set -Djava.io.tmpdir to such a directory",
+                    "cannot load the native library of RocksDB for " + platform + " (" + e.getMessage()
+                            + "); set -Djava.io.tmpdir to a directory with free space that is not mounted noexec",
                     e);
         }
     }
