@@ -79,11 +79,11 @@ final class StubNode {
         Files.writeString(directory.resolve("release"), "JAVA_VERSION=\"25\"\n");
         Files.writeString(java, """
                 #!/bin/sh
-                case "${STUB_JAR:-} $6 $8" in
+                case "${STUB_JAR:-} $*" in
                   old*LauncherCache*) exit 1 ;;
-                  *LauncherCache\\ options)
-                    mkdir -p "$9" && printf '%%s\\n' '-XX:DumpLoadedClassList=a b' -jar copy >"$9/options"; exit ;;
-                  *LauncherCache\\ archive) while sleep 0.1; do :; done ;;
+                  *LauncherCache*options)
+                    mkdir -p "$8" && printf '%%s\\n' '-XX:DumpLoadedClassList=a b' -jar copy >"$8/options"; exit ;;
+                  *LauncherCache*archive) while sleep 0.1; do :; done ;;
                 esac
                 exec '%s/bin/java' -Xshare:auto -XX:TieredStopAtLevel=1 "$1" -cp '%s' %s "$@"
                 """.formatted(

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
  * because an older jar would take an unknown command for a setting, and start a node.
  *
  * <pre>
- * options DIRECTORY JVM_OPTION...   writes the arguments that start a node to DIRECTORY/options, one per line
- * archive DIRECTORY JVM_OPTION...   archives the classes that the nodes have loaded
+ * DIRECTORY JVM_OPTION... options   writes the arguments that start a node to DIRECTORY/options, one per line
+ * DIRECTORY JVM_OPTION... archive   archives the classes that the nodes have loaded
  * </pre>
  */
 final class LauncherCache {
@@ -24,12 +24,12 @@ final class LauncherCache {
     private LauncherCache() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        var directory = Files.createDirectories(Path.of(arguments[1]));
-        var jvmOptions = List.of(arguments).subList(2, arguments.length);
+        var directory = Files.createDirectories(Path.of(arguments[0]));
+        var jvmOptions = List.of(arguments).subList(1, arguments.length - 1);
         boolean isArchived = jvmOptions.stream().noneMatch(CONFLICTING_OPTION.asPredicate());
         try (var copy = UnpackedJar.open(Path.of(System.getProperty("java.class.path")), directory)) {
             var archive = new ClassArchive(copy, jvmOptions);
-            if (arguments[0].equals("options")) {
+            if (arguments[arguments.length - 1].equals("options")) {
                 var options = new ArrayList<>(isArchived ? List.of(archive.jvmOption()) : List.of());
                 options.addAll(List.of("-jar", copy.jar().toString()));
                 Files.write(directory.resolve("options"), options);
