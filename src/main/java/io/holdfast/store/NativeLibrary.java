@@ -29,7 +29,7 @@ public final class NativeLibrary {
         } catch (UnsatisfiedLinkError | RuntimeException e) {
             throw new IOException(e.getMessage(), e);
         } finally {
-            if (Platform.CURRENT.canDeleteLoadedLibrary()) {
+            if (Platform.CURRENT.canDeleteFilesInUse()) {
                 FileTree.delete(directory);
             } else {
                 deleteEarlierThan(directory);

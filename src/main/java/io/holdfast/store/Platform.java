@@ -24,8 +24,8 @@ public enum Platform {
         }
     }
 
-    /** Whether the file of a native library can be deleted while a process has it loaded. */
-    boolean canDeleteLoadedLibrary() {
+    /** Whether a file can always be deleted at once while it is open or loaded, even under another name. */
+    boolean canDeleteFilesInUse() {
         return this == POSIX;
     }
 

@@ -112,14 +112,18 @@ public final class StoreFiles {
         }
     }
 
-    /** Shares an immutable file, or copies it where there are no hard links. Other failures recur in the copy. */
+    /** Shares an immutable file, or copies it where a hard link cannot be created, or might not be deletable. */
     static void linkOrCopy(Path from, Path to) throws IOException {
-        try {
-            Files.createLink(to, from);
-        } catch (UnsupportedOperationException | FileSystemException _) {
-            Files.copy(from, to);
-            FileTree.forceFile(to);
+        if (Platform.CURRENT.canDeleteFilesInUse()) {
+            try {
+                Files.createLink(to, from);
+                return;
+            } catch (UnsupportedOperationException | FileSystemException _) {
+                // Any failure other than a lack of hard links recurs in the copy.
+            }
         }
+        Files.copy(from, to);
+        FileTree.forceFile(to);
     }
 
     /** Whether a file of this name is never written to once it is complete. */
