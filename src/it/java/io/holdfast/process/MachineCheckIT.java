@@ -50,8 +50,8 @@ class MachineCheckIT {
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(jar.jvmOptions());
         try (var taken = new ServerSocket(Ports.free(), 1, InetAddress.getLoopbackAddress());
- var otherNode = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
- var _ = otherNode.lock()) {
+                var otherNode = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                var _ = otherNode.lock()) {
             var http = Integer.toString(Ports.free());
             command.addAll(List.of(
                     "-Djava.io.tmpdir=" + temporary,
