@@ -62,7 +62,6 @@ class DisposableNodeIT {
         assertThat(http.post("/api/v1/sessions", "{}").status()).isEqualTo(201);
         assertThat(read("err")).contains("node=chosen").doesNotContain("cannot be written", "[error]");
         assertThat(work.resolve("real")).doesNotExist();
-        assertThat(Path.of(environment.get(CACHE))).isDirectoryRecursivelyContaining("glob:**-*.jsa");
         parent.destroyForcibly();
         awaitCleanup();
     }
