@@ -18,6 +18,7 @@ import org.apache.ratis.util.function.CheckedSupplier;
  *
  * <p>Raft ends a candidacy on any such request. This class lets the election thread do that itself, by failing its vote
  * requests, before Ratis sees the request. A candidacy that begins meanwhile gets no pre-vote, and so changes nothing.
+ * The exception is a sole voter, even while it adds a second one: it needs no vote, but no other node can lead either.
  */
 final class ElectionGate {
 

@@ -98,7 +98,7 @@ final class SocketServerRpc implements RaftServerRpc {
     private RequestVoteReplyProto send(RaftGroupId group, RequestVoteRequestProto request) throws IOException {
         var address = addressOf(request.getServerRequest());
         try {
-            var reply = connections.requestVote(group, address, request).get();
+            var reply = connections.to(group, address).requestVote(request);
             if (endpoint.roundTrips().isLong(address)) {
                 Thread.sleep(tieBreak.pause(request, endpoint.roundTrips().to(address), System.nanoTime()));
             }

@@ -70,7 +70,9 @@ public final class SocketTransport implements RpcType {
                     leader,
                     follower,
                     () -> endpoint.tls().channelTo(address.get()),
-                    () -> connections.takeAppendStream(server.getMemberId().getGroupId(), address.get()));
+                    () -> connections
+                            .to(server.getMemberId().getGroupId(), address.get())
+                            .takeAppendStream());
         }
     }
 

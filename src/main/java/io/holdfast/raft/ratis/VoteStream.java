@@ -1,11 +1,9 @@
 package io.holdfast.raft.ratis;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Future;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
@@ -35,7 +33,6 @@ final class VoteStream extends ClientCall.Listener<RequestVoteReplyProto> {
     private final ClientCall<RequestVoteRequestProto, RequestVoteReplyProto> call;
     private final Queue<CompletableFuture<RequestVoteReplyProto>> unanswered = new ConcurrentLinkedQueue<>();
     private volatile boolean ended;
-    private volatile long progressNanos;
 
     private VoteStream(Channel channel) {
         this.call = channel.newCall(METHOD, CallOptions.DEFAULT);
@@ -57,12 +54,9 @@ final class VoteStream extends ClientCall.Listener<RequestVoteReplyProto> {
     }
 
     /** Sends the request as soon as the stream is connected. The reply fails if the stream ends. */
-    synchronized Future<RequestVoteReplyProto> request(RequestVoteRequestProto request) {
+    synchronized CompletableFuture<RequestVoteReplyProto> request(RequestVoteRequestProto request) {
         if (ended) {
             return CompletableFuture.failedFuture(new IOException("the connection has ended"));
-        }
-        if (unanswered.isEmpty()) {
-            progressNanos = System.nanoTime();
         }
         var reply = new CompletableFuture<RequestVoteReplyProto>();
         unanswered.add(reply);
@@ -71,13 +65,7 @@ final class VoteStream extends ClientCall.Listener<RequestVoteReplyProto> {
     }
 
     @Override
-    public void onReady() {
-        progressNanos = System.nanoTime();
-    }
-
-    @Override
     public void onMessage(RequestVoteReplyProto reply) {
-        progressNanos = System.nanoTime();
         unanswered.remove().complete(reply);
     }
 
@@ -87,10 +75,12 @@ final class VoteStream extends ClientCall.Listener<RequestVoteReplyProto> {
         unanswered.forEach(reply -> reply.completeExceptionally(status.asException()));
     }
 
-    /** Whether the stream has ended, or has been connected for this long without delivering a reply that is due. */
-    boolean isBroken(Duration timeout) {
-        return ended
-                || (call.isReady() && !unanswered.isEmpty() && System.nanoTime() - progressNanos > timeout.toNanos());
+    boolean isConnected() {
+        return call.isReady();
+    }
+
+    boolean hasEnded() {
+        return ended;
     }
 
     void close() {

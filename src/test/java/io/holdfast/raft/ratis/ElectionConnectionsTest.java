@@ -1,11 +1,16 @@
 package io.holdfast.raft.ratis;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
 import io.holdfast.testing.Slow;
+import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -18,11 +23,47 @@ import org.junit.jupiter.api.io.TempDir;
 @Concurrent
 class ElectionConnectionsTest {
 
-    private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+    private final List<FilteredSocket> sockets = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isStarved = new AtomicBoolean();
 
+    /** Discards what is written, like a firewall that has forgotten the connection. */
+    private static final class FilteredSocket extends Socket {
+
+        private volatile boolean isForgotten;
+        private volatile boolean isGreeted;
+
+        @Override
+        public void setSoTimeout(int millis) throws SocketException {
+            // The long timeout of the handshake is replaced when that has finished.
+            isGreeted = getSoTimeout() > 0;
+            super.setSoTimeout(millis);
+        }
+
+        @Override
+        public OutputStream getOutputStream() throws IOException {
+            return new FilterOutputStream(super.getOutputStream()) {
+                @Override
+                public void write(byte[] bytes, int offset, int length) throws IOException {
+                    if (!isForgotten) {
+                        out.write(bytes, offset, length);
+                    }
+                }
+            };
+        }
+    }
+
     @Test
-    void aNewLeaderIsElectedAndCommitsWithoutANewConnection(@TempDir Path directory) throws IOException {
+    void aNewLeaderNeedsNoNewConnection(@TempDir Path directory) throws IOException {
+        electAfter(() -> isStarved.set(true), directory);
+    }
+
+    /** A forced election has one round, and the next election would begin only after 10 s. */
+    @Test
+    void oneRoundSufficesIfAFirewallHasForgottenTheKeptConnections(@TempDir Path directory) throws IOException {
+        electAfter(() -> sockets.forEach(socket -> socket.isForgotten = true), directory);
+    }
+
+    private void electAfter(Runnable fault, Path directory) throws IOException {
         int leaderPort = Ports.free();
         var n1 = BareGroup.peer("n1", leaderPort);
         var n2 = BareGroup.peer("n2", Ports.free());
@@ -35,17 +76,19 @@ class ElectionConnectionsTest {
             group.join(first, n1, n2);
             group.awaitApplied(second, group.append(first));
             Eventually.until(() -> connectionsTo(leaderPort) == 2);
+            long term = group.replicaOf(first).getInfo().getCurrentTerm();
 
-            isStarved.set(true);
+            fault.run();
             group.forceElection(second);
 
             group.awaitApplied(first, group.append(second));
+            assertThat(group.replicaOf(second).getInfo().getCurrentTerm()).isEqualTo(term + 1);
         }
     }
 
     private long connectionsTo(int port) {
         return sockets.stream()
-                .filter(socket -> socket.getPort() == port && !socket.isClosed())
+                .filter(socket -> socket.isGreeted && socket.getPort() == port && !socket.isClosed())
                 .count();
     }
 
@@ -53,7 +96,7 @@ class ElectionConnectionsTest {
         if (isStarved.get()) {
             throw new IllegalStateException("there is no CPU time for a handshake");
         }
-        var socket = new Socket();
+        var socket = new FilteredSocket();
         sockets.add(socket);
         return socket;
     }

@@ -4,12 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.raft.peer.PeerServer;
 import io.holdfast.raft.peer.PeerTls;
-import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -71,9 +67,7 @@ class VoteStreamTest {
     @AfterEach
     void close() {
         stream.close();
-        if (server != null) {
-            server.stop();
-        }
+        server.stop();
     }
 
     @Test
@@ -85,33 +79,10 @@ class VoteStreamTest {
     }
 
     @Test
-    void aStreamIsBrokenOnlyWhileAReplyIsOverdue() throws Exception {
-        open(VoteStream.service(Voter::new));
-        request(1).get();
-        assertThat(stream.isBroken(Duration.ZERO)).isFalse();
-
-        var unused = request(DELAYED_TERM);
-
-        assertThat(stream.isBroken(BareGroup.TIMEOUT)).isFalse();
-        Eventually.until(() -> stream.isBroken(Duration.ofMillis(20)));
-    }
-
-    @Test
-    void aSlowHandshakeIsNotDiscarded() throws Exception {
-        try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            stream = VoteStream.open(PeerTls.NONE.channelTo("127.0.0.1:" + silent.getLocalPort()));
-            var reply = request(1);
-
-            assertThat(stream.isBroken(Duration.ZERO)).isFalse();
-            assertThat(reply).isNotDone();
-        }
-    }
-
-    @Test
     void aRefusedStreamFailsItsRequests() throws Exception {
         open(ServerServiceDefinition.builder("holdfast.Peers").build());
 
         assertThat(request(1)).failsWithin(BareGroup.TIMEOUT).withThrowableOfType(ExecutionException.class);
-        assertThat(stream.isBroken(BareGroup.TIMEOUT)).isTrue();
+        assertThat(stream.hasEnded()).isTrue();
     }
 }
