@@ -193,6 +193,11 @@ public final class ReceivedMessage {
         settle(Kind.RELEASE, Map.of());
     }
 
+    /** Returns the message to the queue without counting a failure. It is redelivered after the delay. */
+    public void release(Duration delay) {
+        settle(Kind.RELEASE, Map.of("delay", Request.duration(delay)));
+    }
+
     /** Makes the message a dead letter immediately. Use this for messages that can never be processed. */
     public void bury(String reason) {
         settle(Kind.BURY, reasonBody(reason));

@@ -300,6 +300,7 @@ final class PublicOperations {
     private void settlements() {
         settles("ReceivedMessage.acknowledge()", ReceivedMessage::acknowledge);
         settles("ReceivedMessage.release()", ReceivedMessage::release, "ready");
+        settles("ReceivedMessage.release(Duration)", message -> message.release(HOUR), "delayed");
         settles("ReceivedMessage.fail(String)", message -> message.fail("x"), "delayed");
         settles("ReceivedMessage.fail(String, Duration)", message -> message.fail("x", Duration.ZERO), "ready");
         settles("ReceivedMessage.bury(String)", message -> message.bury("x"), "dead");

@@ -41,11 +41,6 @@ record ListenerEndpoint(
         }
     }
 
-    /** Returns false if the method has only disabled schedules. */
-    boolean expectsMessages() {
-        return schedules.isEmpty() || schedules.stream().anyMatch(ScheduleDeclaration::isEnabled);
-    }
-
     /** Returns the source for one start of the listener. */
     ListenerSource open(StartupDeadline deadline) {
         var source = sources.apply(deadline);

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +24,11 @@ final class QueueWorker implements Runnable {
     private static final Duration POLL = Duration.ofSeconds(2);
 
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
-    private static final Duration WARNING_INTERVAL = Duration.ofMinutes(10);
+
+    /** The delay of a stopped listener's message grows by this factor, so that it does not use up {@code attemptsMax}. */
+    private static final double DELAY_GROWTH = 1.2;
+
+    private static final Duration DELAY_MAX = Duration.ofDays(1);
 
     /** How often a worker that waits for another listener checks whether either has been started or stopped. */
     private static final long RECHECK_MILLIS = 100;
@@ -62,7 +65,6 @@ final class QueueWorker implements Runnable {
     /** The processed messages that the next receive acknowledges. */
     private List<ReceivedMessage> done = List.of();
 
-    private long nextWarningNanos = System.nanoTime();
     private volatile boolean isStopping;
     private volatile boolean isCancelled;
 
@@ -157,7 +159,7 @@ final class QueueWorker implements Runnable {
             return; // cancelled
         }
         predecessors = List.of();
-        while (awaitRoom()) {
+        while (!isStopping) {
             var messages = receive();
             startNanos.clear();
             messages.forEach(message -> message.keepHidden(new Loss(this, message)));
@@ -170,27 +172,6 @@ final class QueueWorker implements Runnable {
             }
         }
         acknowledge(done);
-        router.waiting.remove(message -> true, this::release);
-    }
-
-    /** Waits while too many messages wait for stopped listeners. Returns false if this worker is stopped. */
-    private boolean awaitRoom() {
-        while (!isStopping) {
-            router.waiting.remove(message -> router.route(endpoint, message).isPresent(), this::release);
-            if (!router.waiting.isFull()) {
-                return !isStopping;
-            }
-            fault = new ListenerFault(
-                    "blocked by the backlog of the stopped listeners " + router.stoppedListeners(), false);
-            if (nextWarningNanos - System.nanoTime() <= 0) {
-                nextWarningNanos = System.nanoTime() + WARNING_INTERVAL.toNanos();
-                LOG.warn("{} is {}; start them, or use separate queues", method, fault.description());
-            }
-            acknowledge(done);
-            done = List.of();
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RECHECK_MILLIS));
-        }
-        return false;
     }
 
     /** Waits until the method is below its concurrency. Returns false if its listener or this worker is stopped. */
@@ -330,8 +311,14 @@ final class QueueWorker implements Runnable {
         if (target.isPresent()) {
             return process(target.get(), List.of(message), this::acknowledge);
         }
-        if (isStopping || router.awaitsListener(message)) {
-            router.waiting.add(message);
+        if (isStopping) {
+            release(message);
+            return false;
+        }
+        if (router.hasListener(message)) {
+            // Without a delay, the message would return to the front of the queue, and hide those behind it.
+            long millis = (long) Math.min(1_000 * Math.pow(DELAY_GROWTH, message.attempt()), DELAY_MAX.toMillis());
+            settle(message, () -> message.release(Duration.ofMillis(millis)));
             return false;
         }
         // Not a dead letter at once, because another version of the application may have the method.

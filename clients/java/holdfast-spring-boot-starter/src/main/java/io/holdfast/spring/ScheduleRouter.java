@@ -16,8 +16,6 @@ import org.springframework.util.Assert;
  */
 final class ScheduleRouter {
 
-    final WaitingMessages waiting = new WaitingMessages();
-
     private final List<ListenerEndpoint> endpoints;
     private final Predicate<String> isRunning;
     private final Map<ListenerMethod, Semaphore> permits = new HashMap<>();
@@ -51,16 +49,9 @@ final class ScheduleRouter {
                 : candidates.stream().filter(this::isRunning).findFirst();
     }
 
-    /** Returns whether a message without a running method will get one when a listener is started. */
-    boolean awaitsListener(ReceivedMessage message) {
-        return candidates(message).stream().anyMatch(ListenerEndpoint::expectsMessages);
-    }
-
-    List<String> stoppedListeners() {
-        return endpoints.stream()
-                .map(ListenerEndpoint::id)
-                .filter(isRunning.negate())
-                .toList();
+    /** Returns whether the message has a listener, even a stopped one. */
+    boolean hasListener(ReceivedMessage message) {
+        return !candidates(message).isEmpty();
     }
 
     boolean isRunning(ListenerEndpoint endpoint) {

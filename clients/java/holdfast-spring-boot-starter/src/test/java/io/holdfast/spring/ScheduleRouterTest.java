@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.holdfast.client.FakeNode;
 import io.holdfast.client.FakeNode.Answer;
-import io.holdfast.client.Holdfast;
 import io.holdfast.client.ReceivedMessage;
 import io.holdfast.client.Waits;
 import java.io.IOException;
@@ -62,6 +61,12 @@ class ScheduleRouterTest {
         @QueueListener("jobs")
         @QueueSchedule(name = "purge", cron = "0 0 3 1 7 *")
         void purgeFiles() {}
+    }
+
+    static class Disabled {
+        @QueueListener(value = "jobs", id = "disabled")
+        @QueueSchedule(name = "disabled", cron = "-")
+        void run() {}
     }
 
     interface Job {
@@ -184,39 +189,20 @@ class ScheduleRouterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"plain, ''", "purge, purge"})
-    void messageOfAStoppedListenerWaitsWhileTheOthersContinue(String listener, String schedule) {
-        sendOftenReleased("m", schedule);
-        send("r", "refresh");
-        withStopped(listener).run(context -> {
-            eventually(() -> calls.contains("refresh for r"));
-            Waits.sleep(500);
-            assertThat(node.calls("/release")).isEmpty();
-            context.getBean(QueueListenerRegistry.class).start(listener);
-            eventually(() -> !node.calls("/receipts/m/release").isEmpty());
-            assertThat(node.calls("/fail")).isEmpty();
-        });
-    }
-
-    @Test
-    void backlogOfAStoppedListenerIsAFaultOfTheOthersAndIsReleasedWhenTheyStop() {
-        for (int number = 0; number < 150; number++) {
-            sendOftenReleased("m" + number, "");
+    @CsvSource({"plain, '', 1, 1200ms", "purge, purge, 10, 6191ms", "disabled, disabled, 90, 86400000ms"})
+    void backlogOfAStoppedListenerIsDelayedWhileTheOthersContinue(
+            String listener, String schedule, int attempt, String delay) {
+        for (int number = 0; number < 110; number++) {
+            var id = "m" + number;
+            ready.add(Map.of("id", id, "receipt", id, "attempt", attempt, "attributes", Map.of("schedule", schedule)));
         }
-        withStopped("plain").run(context -> {
-            var listeners = context.getBean(QueueListeners.class);
-            var client = context.getBean(Holdfast.class);
-            eventually(() -> listeners.faults(client).size() == 2);
-            assertThat(listeners.faults(client).values())
-                    .allMatch(fault -> !fault.isFatal() && fault.description().contains("[plain]"));
+        send("r", "refresh");
+        withStopped(listener).withBean(Disabled.class).run(context -> {
+            eventually(() -> calls.contains("refresh for r"));
+            assertThat(node.calls("/release")).isNotEmpty().allMatch(call -> call.text()
+                    .contains(delay));
+            assertThat(node.calls).noneMatch(call -> call.text().contains("reason"));
         });
-        assertThat(ready).isNotEmpty();
-        assertThat(node.calls.stream().map(call -> call.target() + call.text()))
-                .anyMatch(request -> request.contains("m99") && request.contains("release"));
-    }
-
-    private void sendOftenReleased(String id, String schedule) {
-        ready.add(Map.of("id", id, "receipt", id, "attempt", 90, "attributes", Map.of("schedule", schedule)));
     }
 
     private ApplicationContextRunner withStopped(String listener) {
