@@ -77,7 +77,7 @@ final class QueueResolver {
                 .computeIfAbsent(prefix + queue, name -> new ConcurrentHashMap<>())
                 .put(schedule.name(), schedule);
         Assert.isTrue(
-                previous == null || previous.equals(schedule),
+                previous == null || previous.hasSameDefinitionAs(schedule),
                 "the schedule " + schedule.name() + " is declared twice with different settings; rename one of them");
     }
 

@@ -19,14 +19,21 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.util.Assert;
 
-/** A {@link QueueSchedule} whose placeholders are resolved. */
-record ScheduleDeclaration(String name, ScheduleSettings settings, String body) {
+/**
+ * A {@link QueueSchedule} whose placeholders are resolved.
+ *
+ * @param method the annotated method, as {@code Class.method}
+ */
+record ScheduleDeclaration(String name, String method, ScheduleSettings settings, String body) {
 
     /** The attribute with which a message names its schedule. */
     static final String ATTRIBUTE = "schedule";
 
     /** The attribute that distinguishes the messages of annotations from those of other schedules. */
     static final String DECLARED = "schedule-declared";
+
+    /** The attribute that names the annotated method, because the name of its schedule can differ between instances. */
+    static final String METHOD = "schedule-method";
 
     private static final Logger LOG = LoggerFactory.getLogger(ScheduleDeclaration.class);
     private static final ScheduleSettings DISABLED = ScheduleSettings.cron(Scheduled.CRON_DISABLED);
@@ -37,6 +44,7 @@ record ScheduleDeclaration(String name, ScheduleSettings settings, String body) 
         return AnnotatedElementUtils.findMergedRepeatableAnnotations(method, QueueSchedule.class).stream()
                 .map(schedule -> new ScheduleDeclaration(
                         Placeholders.evaluate(schedule.name(), beans),
+                        method.getDeclaringClass().getSimpleName() + "." + method.getName(),
                         settings(schedule, resolver),
                         requireJson(resolver.apply(schedule.body()))))
                 .toList();
@@ -69,6 +77,10 @@ record ScheduleDeclaration(String name, ScheduleSettings settings, String body) 
         return !settings.equals(DISABLED);
     }
 
+    boolean hasSameDefinitionAs(ScheduleDeclaration other) {
+        return settings.equals(other.settings) && body.equals(other.body);
+    }
+
     /** Returns attributes like those of an occurrence. */
     Map<String, String> sampleAttributes() {
         return Map.of(ATTRIBUTE, name, "scheduled-at", "2030-01-31T08:00:00Z");
@@ -90,7 +102,8 @@ record ScheduleDeclaration(String name, ScheduleSettings settings, String body) 
     /** A disabled declaration deletes nothing, because other instances may have enabled it. */
     private void applyTo(MessageQueue queue) {
         if (isEnabled()) {
-            queue.schedule(name, settings, Message.of(Content.jsonText(body)).attribute(DECLARED, "true"));
+            var message = Message.of(Content.jsonText(body));
+            queue.schedule(name, settings, message.attribute(DECLARED, "true").attribute(METHOD, method));
             return;
         }
         for (var existing : queue.schedules()) {

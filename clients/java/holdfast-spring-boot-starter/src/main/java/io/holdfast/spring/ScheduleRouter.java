@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.springframework.util.Assert;
 
@@ -33,7 +34,7 @@ final class ScheduleRouter {
     }
 
     private void requireOneMethod(String schedule) {
-        var owners = ownersOf(schedule);
+        var owners = ownersOf(ScheduleDeclaration::name, schedule);
         Assert.state(
                 haveOneMethod(owners),
                 () -> "the schedule " + schedule + " is declared on "
@@ -64,12 +65,15 @@ final class ScheduleRouter {
     }
 
     /**
-     * Returns the methods that have declared the message's schedule, or else those without schedules. A sole method also
-     * gets other messages, except those of a declaration in another version of the application.
+     * Returns the methods that have declared the message's schedule, here or in another instance, or else those without
+     * schedules. A sole method also gets other messages, except those that another method has declared.
      */
     private List<ListenerEndpoint> candidates(ReceivedMessage message) {
         var attributes = message.attributes();
-        var owners = ownersOf(attributes.getOrDefault(ScheduleDeclaration.ATTRIBUTE, ""));
+        var owners = ownersOf(ScheduleDeclaration::name, attributes.getOrDefault(ScheduleDeclaration.ATTRIBUTE, ""));
+        if (owners.isEmpty()) {
+            owners = ownersOf(ScheduleDeclaration::method, attributes.getOrDefault(ScheduleDeclaration.METHOD, ""));
+        }
         if (!owners.isEmpty()) {
             return owners;
         }
@@ -80,10 +84,10 @@ final class ScheduleRouter {
                         .toList();
     }
 
-    private List<ListenerEndpoint> ownersOf(String name) {
+    private List<ListenerEndpoint> ownersOf(Function<ScheduleDeclaration, String> property, String value) {
         return endpoints.stream()
                 .filter(endpoint -> endpoint.schedules().stream()
-                        .anyMatch(schedule -> schedule.name().equals(name)))
+                        .anyMatch(schedule -> property.apply(schedule).equals(value)))
                 .toList();
     }
 

@@ -153,10 +153,14 @@ class ScheduleRouterTest {
     }
 
     @Test
-    void soleMethodGetsAllMessagesButThoseOfAnotherDeclaration() {
+    void soleMethodGetsAllMessagesButThoseThatAnotherMethodHasDeclared() {
         for (var schedule : List.of("deleted", "purge")) {
             var attributes = Map.of("schedule", schedule, "schedule-declared", "true");
             ready.add(Map.of("id", schedule, "receipt", schedule, "attributes", attributes));
+        }
+        for (var method : List.of("Refresh.accept", "Purge.accept")) {
+            var attributes = Map.of("schedule", "elsewhere", "schedule-declared", "true", "schedule-method", method);
+            ready.add(Map.of("id", method, "receipt", method, "attributes", attributes));
         }
         send("earlier-starter", "purge");
         send("api", "other");
@@ -165,9 +169,16 @@ class ScheduleRouterTest {
                 .withBean(Purge.class, () -> new Purge(calls))
                 .run(context -> eventually(() -> calls.contains("purge for plain")));
         assertThat(calls)
-                .containsExactly("purge for purge", "purge for earlier-starter", "purge for api", "purge for plain");
+                .containsExactly(
+                        "purge for purge",
+                        "purge for Purge.accept",
+                        "purge for earlier-starter",
+                        "purge for api",
+                        "purge for plain");
+        assertThat(failureOf("Refresh.accept")).contains("no running listener method");
         assertThat(failureOf("deleted")).contains("no running listener method");
-        assertThat(node.calls("/schedules/purge").get(0).text()).contains("schedule-declared");
+        assertThat(node.calls("/schedules/purge").get(0).text())
+                .contains("\"schedule-declared\":\"true\"", "\"schedule-method\":\"Purge.accept\"");
     }
 
     @Test
@@ -189,18 +200,19 @@ class ScheduleRouterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"plain, '', 1, 1200ms", "purge, purge, 10, 6191ms", "disabled, disabled, 90, 86400000ms"})
+    @CsvSource({"plain, '', 101, 10, 6191ms", "purge, purge, 1, 1, 1200ms", "disabled, disabled, 1, 90, 86400000ms"})
     void backlogOfAStoppedListenerIsDelayedWhileTheOthersContinue(
-            String listener, String schedule, int attempt, String delay) {
-        for (int number = 0; number < 110; number++) {
+            String listener, String schedule, int backlog, int attempt, String delay) {
+        for (int number = 0; number < backlog; number++) {
             var id = "m" + number;
             ready.add(Map.of("id", id, "receipt", id, "attempt", attempt, "attributes", Map.of("schedule", schedule)));
         }
         send("r", "refresh");
         withStopped(listener).withBean(Disabled.class).run(context -> {
             eventually(() -> calls.contains("refresh for r"));
-            assertThat(node.calls("/release")).isNotEmpty().allMatch(call -> call.text()
-                    .contains(delay));
+            assertThat(node.calls("/release"))
+                    .isNotEmpty()
+                    .allMatch(call -> call.text().contains(delay));
             assertThat(node.calls).noneMatch(call -> call.text().contains("reason"));
         });
     }
