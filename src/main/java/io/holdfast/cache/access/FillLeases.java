@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * two leaders grant one at the same time, the cost is a second load and never a wrong value.
  *
  * <p>A lease can be renewed. After it expires, another client can get one, and the first of them to finish fills the
- * entry. A fill is accepted only from the principal that obtained the lease, and in the same term.
+ * entry. The same holds for the leases that all clients get after {@linkplain FailedLoads repeated failures}. A fill is
+ * accepted only from the principal that obtained the lease, and in the same term.
  */
 public final class FillLeases implements LeaderResponder, UsageSource {
 
@@ -50,20 +51,27 @@ public final class FillLeases implements LeaderResponder, UsageSource {
     /** How long a lease can be renewed, and so how long a loader that hangs keeps other clients waiting. */
     private static final long RENEWABLE_NANOS = Duration.ofMinutes(5).toNanos();
 
+    private enum State {
+        LOADING,
+        /** The holder has sent its value. If the replicated state refuses it, the lease is returned afterwards. */
+        WRITTEN,
+        RETURNED
+    }
+
     private record IssuedLease(
-            CacheKey key, FillLease lease, String holder, long beginNanos, long endNanos, boolean isReturned) {
+            CacheKey key, FillLease lease, String holder, long beginNanos, long endNanos, State state) {
 
         private IssuedLease until(long nanos) {
-            return new IssuedLease(key, lease, holder, beginNanos, nanos, false);
+            return new IssuedLease(key, lease, holder, beginNanos, nanos, state);
         }
 
-        private IssuedLease returnedAt(long nanos) {
-            return new IssuedLease(key, lease, holder, beginNanos, nanos, true);
+        private IssuedLease in(State next) {
+            return new IssuedLease(key, lease, holder, beginNanos, endNanos, next);
         }
 
         /** Returns whether the holder may be loading a value that can still be stored. */
         private boolean isUsable(long term, EntryLookup entry) {
-            return !isReturned && lease.term() == term && entry.changed() <= lease.basis();
+            return state != State.RETURNED && lease.term() == term && entry.changed() <= lease.basis();
         }
 
         private boolean isOf(String principal) {
@@ -76,6 +84,7 @@ public final class FillLeases implements LeaderResponder, UsageSource {
 
     private final Map<CacheKey, IssuedLease> given = new ConcurrentHashMap<>();
     private final SequencedMap<FillLease, IssuedLease> superseded = new LinkedHashMap<>();
+    private final FailedLoads failedLoads = new FailedLoads();
     private final AtomicLong numbers = new AtomicLong();
     private final AtomicLong pending = new AtomicLong();
     private final AtomicLong refused = new AtomicLong();
@@ -97,28 +106,43 @@ public final class FillLeases implements LeaderResponder, UsageSource {
     public @Nullable Result answer(LeaderContext leaderContext, Request request) {
         return switch (request.command()) {
             case GrantFill grant -> grant(leaderContext, grant);
-            case Write write
-            when write.fill() != null -> {
-                var principal = request.key() == null ? "" : request.key().principal();
-                yield check(leaderContext, write.key(), write.fill(), principal);
-            }
-            case ReturnFill returned -> {
-                var principal = request.key() == null ? "" : request.key().principal();
-                var refusal = check(leaderContext, returned.key(), returned.fill(), principal);
-                if (refusal == null) {
-                    expire(returned);
-                }
-                yield refusal;
-            }
+            case Write write when write.fill() != null -> use(leaderContext, write.key(), write.fill(), request);
+            case ReturnFill returned -> release(leaderContext, returned.key(), returned.fill(), request);
             default -> null;
         };
     }
 
-    /** Ends the lease as if it had expired. If the command is lost, it can be retried. */
-    private void expire(ReturnFill returned) {
+    private @Nullable CacheResult use(LeaderContext leaderContext, CacheKey key, FillLease lease, Request request) {
+        var issued = find(key, lease, leaderContext.term());
+        if (issued == null) {
+            return refuse(Reason.FILL_VOID);
+        }
+        if (!issued.isOf(principal(request))) {
+            return refuse(Reason.FILL_FOREIGN);
+        }
         given.computeIfPresent(
-                returned.key(),
-                (_, last) -> last.lease().equals(returned.fill()) ? last.returnedAt(nanos.getAsLong()) : last);
+                key, (_, last) -> last.lease().equals(lease) && last.state() == State.LOADING ? last.in(State.WRITTEN) : last);
+        return null;
+    }
+
+    /**
+     * Ends the lease. Even if it is unknown, as after a change of leader, the command goes through the log, which wakes
+     * the clients that still wait for it. If the command is lost, it can be retried.
+     */
+    private @Nullable CacheResult release(LeaderContext leaderContext, CacheKey key, FillLease lease, Request request) {
+        long term = leaderContext.term();
+        var issued = find(key, lease, term);
+        if (issued != null && !issued.isOf(principal(request))) {
+            return refuse(Reason.FILL_FOREIGN);
+        }
+        long now = nanos.getAsLong();
+        failedLoads.record(key, lease.term() == term ? lease.number() : 0, numbers.get(), now);
+        given.computeIfPresent(key, (_, last) -> last.lease().equals(lease) ? last.in(State.RETURNED).until(now) : last);
+        return null;
+    }
+
+    private static String principal(Request request) {
+        return request.key() == null ? "" : request.key().principal();
     }
 
     private CacheResult grant(LeaderContext leaderContext, GrantFill command) {
@@ -138,17 +162,18 @@ public final class FillLeases implements LeaderResponder, UsageSource {
         var answer = new CacheResult[1];
         given.compute(command.key(), (_, last) -> {
             if (last != null && last.isUsable(term, entryLookup)) {
-                if (now < last.endNanos()) {
+                if (now < last.endNanos() && !failedLoads.admitsAll(command.key(), now)) {
                     pending.incrementAndGet();
                     answer[0] = new FillPending(Math.max(1, (last.endNanos() - now) / 1_000_000));
                     return last;
                 }
-                supersede(last);
+                supersede(last, now);
             }
+            failedLoads.begin(command.key(), last != null && last.state() == State.WRITTEN, now);
             var lease = new FillLease(term, numbers.incrementAndGet(), entryLookup.basis());
             answer[0] = new FillGranted(lease, command.millis());
             return new IssuedLease(
-                    command.key(), lease, command.holder(), now, now + command.millis() * 1_000_000, false);
+                    command.key(), lease, command.holder(), now, now + command.millis() * 1_000_000, State.LOADING);
         });
         return answer[0];
     }
@@ -170,31 +195,27 @@ public final class FillLeases implements LeaderResponder, UsageSource {
                 : renew(command, term, entry);
     }
 
-    private void supersede(IssuedLease expired) {
+    /** Keeps the lease valid. If it has just expired, others have waited for it in vain. */
+    private void supersede(IssuedLease last, long now) {
+        if (now >= last.endNanos() && now - last.endNanos() < FailedLoads.PERIOD_NANOS) {
+            failedLoads.record(last.key(), last.lease().number(), numbers.get(), now);
+        }
         synchronized (superseded) {
-            superseded.put(expired.lease(), expired);
+            superseded.put(last.lease(), last);
             if (superseded.size() > SUPERSEDED_MAX) {
                 superseded.pollFirstEntry();
             }
         }
     }
 
-    private @Nullable IssuedLease find(CacheKey key, FillLease lease) {
-        var last = given.get(key);
-        if (last != null && last.lease().equals(lease)) {
-            return last;
+    private @Nullable IssuedLease find(CacheKey key, FillLease lease, long term) {
+        var issued = given.get(key);
+        if (issued == null || !issued.lease().equals(lease)) {
+            synchronized (superseded) {
+                issued = superseded.get(lease);
+            }
         }
-        synchronized (superseded) {
-            return superseded.get(lease);
-        }
-    }
-
-    private @Nullable CacheResult check(LeaderContext leaderContext, CacheKey key, FillLease lease, String principal) {
-        var issued = find(key, lease);
-        if (issued == null || !issued.key().equals(key) || lease.term() != leaderContext.term()) {
-            return refuse(Reason.FILL_VOID);
-        }
-        return issued.isOf(principal) ? null : refuse(Reason.FILL_FOREIGN);
+        return issued != null && issued.key().equals(key) && lease.term() == term ? issued : null;
     }
 
     private Refused refuse(Reason reason) {

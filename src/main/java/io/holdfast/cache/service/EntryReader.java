@@ -35,11 +35,12 @@ public final class EntryReader {
     /**
      * The result of a read.
      *
+     * @param isHit whether the client accepts what was found: an entry or a negative entry
      * @param lease permits the client to fill or refresh the entry
      * @param pendingMillis how long another client may still take to fill the entry; 0 if none does
      */
     public record Read(
-            ReadResult found, boolean shown, @Nullable FillGranted lease, long pendingMillis, boolean waited) {}
+            ReadResult found, boolean isHit, @Nullable FillGranted lease, long pendingMillis, boolean waited) {}
 
     /** How often to check whether a waiting client is still connected. */
     private static final long PROBE_NANOS = Duration.ofSeconds(1).toNanos();
@@ -89,7 +90,7 @@ public final class EntryReader {
         }
         begin(cache, key, options);
         var read = readOnce(key, options);
-        if (read.pendingMillis() == 0 || read.shown() || options.timeout().isZero()) {
+        if (read.pendingMillis() == 0 || read.isHit() || options.timeout().isZero()) {
             return read;
         }
         return waiters.admit(() -> await(key, options, read));
@@ -115,14 +116,14 @@ public final class EntryReader {
             try (var parked = group.park(new EntryTopic(key))) {
                 read = readOnce(key, options);
                 long left = end - System.nanoTime();
-                if (read.shown() || read.pendingMillis() == 0 || left <= 0) {
+                if (read.isHit() || read.pendingMillis() == 0 || left <= 0) {
                     break;
                 }
                 long pending = read.pendingMillis() * 1_000_000 + 1_000_000;
                 sleep(parked, group.isHere(), options, Math.min(left, pending));
             }
         }
-        return new Read(read.found(), read.shown(), read.lease(), read.pendingMillis(), true);
+        return new Read(read.found(), read.isHit(), read.lease(), read.pendingMillis(), true);
     }
 
     /**
@@ -143,14 +144,14 @@ public final class EntryReader {
 
     private Read readOnce(CacheKey key, ReadOptions options) {
         var readResult = entryAccess.read(key, options.freshness());
-        boolean shown = isShown(readResult, options);
-        if (!options.fills() || (shown && !isDueForRefresh(readResult, options))) {
-            return new Read(readResult, shown, null, 0, false);
+        boolean isHit = isHit(readResult, options);
+        if (!options.fills() || (isHit && !isDueForRefresh(readResult, options))) {
+            return new Read(readResult, isHit, null, 0, false);
         }
         if (readResult.source() == ReadResult.Source.SUSPECT || readResult.state() == ReadResult.State.UNKNOWN) {
-            return new Read(readResult, shown, null, 0, false);
+            return new Read(readResult, isHit, null, 0, false);
         }
-        return shown ? refreshed(readResult, key) : missed(readResult, key);
+        return isHit ? refreshed(readResult, key) : missed(readResult, key);
     }
 
     private Read missed(ReadResult readResult, CacheKey key) {
@@ -208,7 +209,7 @@ public final class EntryReader {
     }
 
     /** Whether the client accepts the result as an answer: an entry or a negative entry. */
-    private static boolean isShown(ReadResult readResult, ReadOptions options) {
+    private static boolean isHit(ReadResult readResult, ReadOptions options) {
         return switch (readResult.state()) {
             case PRESENT, NEGATIVE -> true;
             case STALE_IF_ERROR ->

@@ -102,7 +102,7 @@ class EntryController {
         var name = CacheRouter.key(found, key);
         var read = entryReader.read(found, name, ReadHeaders.parse(request));
         count(name, read);
-        if (!read.shown()) {
+        if (!read.isHit()) {
             throw missed(name, read);
         }
         var content = read.found().content();
@@ -150,7 +150,7 @@ class EntryController {
 
     private void count(CacheKey key, EntryReader.Read read) {
         var kind = read.waited() ? ReadCounters.Kind.FILL_WAIT : ReadCounters.Kind.ofShown(read.found());
-        readCounters.count(key, read.shown() ? kind : ReadCounters.Kind.MISS);
+        readCounters.count(key, read.isHit() ? kind : ReadCounters.Kind.MISS);
     }
 
     @PutMapping
@@ -168,7 +168,8 @@ class EntryController {
     @Parameter(
             name = WriteOptions.FILL_LEASE,
             in = ParameterIn.HEADER,
-            description = "The lease that was returned with the miss")
+            description = "The lease that was returned with the miss. A negative entry without a lifetime of its own"
+                    + " then lasts no longer than a value: the cache's `ttl`, or a parameter such as `; value-ttl=5s`")
     @RequestBody(
             description = "The value: any content",
             content = @Content(mediaType = "application/json", schema = @Schema(implementation = ValueBody.class)))

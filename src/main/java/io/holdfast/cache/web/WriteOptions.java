@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 
@@ -20,6 +21,9 @@ final class WriteOptions {
 
     static final String CACHE_TAG = "Cache-Tag";
     static final String FILL_LEASE = "Fill-Lease";
+
+    /** A parameter of the lease, because earlier releases ignore those, but would apply a longer {@code ttl}. */
+    private static final Pattern VALUE_TTL = Pattern.compile("; *value-ttl=([^; ]*)");
 
     private static final String ANY = "*";
     private static final int PERCENT = 100;
@@ -48,7 +52,21 @@ final class WriteOptions {
             DataGroupMutation mutation, CacheDefinition cache, boolean negative, @Nullable String ttl) {
         var unused = header(mutation, HttpHeaders.CACHE_CONTROL);
         unused = header(mutation, HttpHeaders.EXPIRES);
-        return freshness(cache, negative, EntryLifetime.of(mutation.request(), ttl, mutation.clock()));
+        var said = EntryLifetime.of(mutation.request(), ttl, mutation.clock());
+        var lease = header(mutation.request(), FILL_LEASE);
+        if (negative && lease != null && said.freshMillis() == null) {
+            said = new EntryLifetime(absenceMillis(cache, lease), said.staleMillis(), said.errorMillis());
+        }
+        return freshness(cache, negative, said);
+    }
+
+    /** A load that finds nothing is not cached for longer than its value would have been. Zero means no expiry. */
+    private static long absenceMillis(CacheDefinition cache, String lease) {
+        var parameter = VALUE_TTL.matcher(lease);
+        var said = EntryLifetime.window("value-ttl", parameter.find() ? parameter.group(1) : null);
+        long value = said == null ? cache.settings().windows().freshMillis() : said;
+        long negative = cache.settings().negativeMillis();
+        return value == 0 ? negative : Math.min(value, negative);
     }
 
     /** Values that the request omits are taken from the settings of the cache. */

@@ -19,6 +19,8 @@ import io.holdfast.cache.service.CacheProblems;
 import io.holdfast.cache.service.EntryWriter;
 import io.holdfast.cache.web.CacheResponses.CountView;
 import io.holdfast.cache.web.CacheResponses.WrittenView;
+import io.holdfast.cluster.ClusterException;
+import io.holdfast.core.FeatureMissingException;
 import io.holdfast.web.ResourcePath;
 import io.holdfast.web.Results;
 import io.holdfast.web.routing.DataGroupMutation;
@@ -38,9 +40,23 @@ final class WriteReplies {
     }
 
     ResponseEntity<Object> write(CacheKey key, NewEntry newEntry, DataGroupMutation mutation) {
-        var command = new Write(key, newEntry, WriteOptions.condition(mutation), WriteOptions.fill(mutation));
+        long condition = WriteOptions.condition(mutation);
+        var fill = WriteOptions.fill(mutation);
         mutation.check();
-        return written(key, writer.change(key, "", command, mutation), mutation);
+        var result = writer.change(key, "", new Write(key, newEntry, condition, fill), mutation);
+        if (fill != null && result instanceof Refused refused && refused.reason() == Reason.FILL_VOID) {
+            returnVoidLease(new ReturnFill(key, fill), mutation);
+        }
+        return written(key, result, mutation);
+    }
+
+    /** Clients consider a void lease ended, but the leader cannot foresee every refusal, and others may wait for it. */
+    private void returnVoidLease(ReturnFill command, DataGroupMutation mutation) {
+        try {
+            writer.change(command.key(), "void", command, mutation);
+        } catch (ClusterException | FeatureMissingException _) {
+            // The write has a definite result, and the lease expires.
+        }
     }
 
     static ResponseEntity<Object> written(CacheKey key, CacheResult result, DataGroupMutation mutation) {

@@ -31,6 +31,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FillLeasesTest {
 
@@ -218,9 +220,68 @@ class FillLeasesTest {
 
         assertThat(returned).as("the log wakes those who wait").isNull();
         assertThat(again).as("the first attempt may have been lost").isNull();
-        assertThat(giveBack("", first)).isEqualTo(VOID);
+        assertThat(giveBack("", first)).isNull();
         assertThat(ask()).as("the second one stays").isInstanceOf(FillPending.class);
         assertThat(fill(second)).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"returned", "expired", "refused", "of an earlier term"})
+    void secondUnusedLeaseInARowAdmitsAllCallersForFiveSeconds(String first) {
+        var lease = granted();
+        switch (first) {
+            case "expired" -> nanos += 10 * SECONDS;
+            case "refused" -> assertThat(fill(lease)).isNull();
+            case "of an earlier term" -> term++;
+            default -> {}
+        }
+        if (!first.equals("expired")) {
+            assertThat(giveBack("", lease)).isNull();
+        }
+        var second = granted();
+        assertThat(ask()).isInstanceOf(FillPending.class);
+        nanos += 9 * SECONDS;
+        giveBack("", second);
+
+        var concurrent = List.of(granted(), granted(), granted());
+        nanos += 4 * SECONDS;
+        giveBack("", granted());
+        granted();
+
+        assertThat(concurrent).allMatch(each -> fill(each) == null);
+        nanos += SECONDS;
+        assertThat(ask()).isInstanceOf(FillPending.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"overlap", "success", "pause", "many other keys"})
+    void failuresThatAreNotInARowKeepTheLeaseExclusive(String between) {
+        var first = granted();
+        if (!between.equals("overlap")) {
+            giveBack("", first);
+        }
+        switch (between) {
+            case "success" -> fill(granted());
+            case "pause" -> nanos += 5 * SECONDS;
+            case "many other keys" -> returnOthers(FailedLoads.KEYS_MAX, first);
+            default -> {}
+        }
+        apply(new Delete(ALICE, CacheCommand.ANY_VERSION));
+        var second = granted();
+        if (between.equals("overlap")) {
+            giveBack("", first);
+        }
+        giveBack("", second);
+
+        granted();
+        assertThat(ask()).isInstanceOf(FillPending.class);
+    }
+
+    private void returnOthers(int count, FillLease lease) {
+        for (int i = 0; i < count; i++) {
+            var returned = new ReturnFill(new CacheKey(ALICE.cache(), "key" + i), lease);
+            desk.answer(leaderContext, new Request(null, 0, null, returned));
+        }
     }
 
     @Test

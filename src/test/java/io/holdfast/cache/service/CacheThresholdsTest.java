@@ -67,7 +67,7 @@ class CacheThresholdsTest {
         // The last key has displaced all others, but their leases are still valid.
         for (int i = REMEMBERED - 1; i <= REMEMBERED; i++) {
             var read = reader.read(cache, new CacheKey(cache.cache(), "key" + i), refreshAtOnce);
-            assertThat(read.shown()).isTrue();
+            assertThat(read.isHit()).isTrue();
             assertThat(read.lease()).isNull();
             assertThat(groups.group(0).submitted()).hasSize(1);
         }

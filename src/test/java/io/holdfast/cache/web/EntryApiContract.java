@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.mock.web.MockHttpServletRequest;
 
@@ -262,12 +263,31 @@ abstract class EntryApiContract {
     }
 
     @Test
-    void purgeInvalidatesFillsOfTaggedEntries() {
+    void purgeInvalidatesFillsOfTaggedEntriesAndTheRefusalEndsTheLease() {
         var lease = lease(http.get(alice, "Prefer", "wait=0"));
         http.post(cache + "/tags/people/purge", "");
 
         assertThat(put(alice, "old", "Fill-Lease", lease, "Cache-Tag", "people").code())
                 .isEqualTo("fill-lease-void");
+        assertThat(http.get(alice, "Prefer", "wait=0").header("Fill-Lease")).isNotNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "40s, 50s, '', '', 40",
+        "0s, 50s, '', '', 50",
+        "40s, 50s, '; ttl=10; value-ttl=30s', '', 30",
+        "40s, 50s, '; value-ttl=1h', '', 50",
+        "40s, 50s, '; value-ttl=0s', '', 50",
+        "40s, 50s, '', &ttl=90s, 90"
+    })
+    void loadedAbsenceLastsNoLongerThanAValue(String ttl, String negative, String parameters, String query, int seconds) {
+        http.put(cache, "{\"ttl\": \"%s\", \"negativeTtl\": \"%s\"}".formatted(ttl, negative));
+        var lease = lease(http.get(alice, "Prefer", "wait=0"));
+
+        put(alice + "?absent=true" + query, "", "Fill-Lease", lease + parameters);
+
+        elapsed.assertHit(http.get(alice), seconds, "absent");
     }
 
     /** RFC 7240, 2: preferences that cannot be met are ignored. */
