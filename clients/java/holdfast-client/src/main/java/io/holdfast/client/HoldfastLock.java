@@ -55,12 +55,12 @@ public final class HoldfastLock implements Lock {
 
     /** Acquires the lock like {@link #lock()}, with a lease after which it expires even if this process is alive. */
     public void lock(Duration lease) {
-        Wait.uninterruptibly(() -> acquire(Wait.uninterruptible(Wait.FOREVER), lease, true));
+        Wait.uninterruptibly(() -> acquire(Wait.uninterruptible(Wait.FOREVER), lease, false));
     }
 
     @Override
     public void lockInterruptibly() throws InterruptedException {
-        acquire(Wait.of(Wait.FOREVER), null, true);
+        acquire(Wait.of(Wait.FOREVER), null, false);
     }
 
     /**
@@ -69,7 +69,7 @@ public final class HoldfastLock implements Lock {
      * @throws LockHeldException if the wait timed out
      */
     public void lockWithin(Duration wait) throws InterruptedException {
-        if (!acquire(Wait.of(wait), null, true)) {
+        if (!acquire(Wait.of(wait), null, false)) {
             throw new LockHeldException(obstacle == null ? Locks.unknownObstacle(name) : obstacle);
         }
     }
@@ -77,7 +77,7 @@ public final class HoldfastLock implements Lock {
     /** Acquires the lock if it is free. Like any request, this is retried up to the request limit if no node responds. */
     @Override
     public boolean tryLock() {
-        return Wait.uninterruptibly(() -> acquire(Wait.uninterruptible(Duration.ZERO), null, false));
+        return Wait.uninterruptibly(() -> acquire(Wait.uninterruptible(Duration.ZERO), null, true));
     }
 
     @Override
@@ -93,23 +93,30 @@ public final class HoldfastLock implements Lock {
      * @return whether the lock was acquired
      */
     public boolean tryLock(Duration wait, Duration lease) throws InterruptedException {
-        return acquire(Wait.of(wait), lease, false);
+        return acquire(Wait.of(wait), lease, true);
     }
 
-    private boolean acquire(Wait wait, Duration lease, boolean throwsOnLoss) throws InterruptedException {
+    private boolean acquire(Wait wait, Duration lease, boolean isTry) throws InterruptedException {
         wait.checkInterrupt();
         var options =
                 (lease == null ? LockOptions.atOnce() : LockOptions.atOnce().lease(lease)).mode(mode);
         var holds = locks.threadHolds();
         var current = holds.get(name);
         if (current != null) {
+            if (mode != LockMode.S && current.count(LockMode.X) == 0 && current.hold.isHeld()) {
+                if (isTry) {
+                    return false;
+                }
+                throw new IllegalMonitorStateException(
+                        "cannot upgrade the read lock " + name + " to a write lock; release the read lock first");
+            }
             if (reenter(current, lease, wait)) {
                 return true;
             }
             var loss = current.hold.discard();
             if (!current.isLossReported && !current.hold.isLeaseExpired()) {
                 current.isLossReported = true;
-                if (throwsOnLoss) {
+                if (!isTry) {
                     current.isLossThrown = true;
                     throw loss;
                 }
@@ -130,10 +137,6 @@ public final class HoldfastLock implements Lock {
     /** Returns false if the hold has been lost. */
     private boolean reenter(ThreadHold current, Duration lease, Wait wait) throws InterruptedException {
         while (current.hold.isHeld()) {
-            if (mode != LockMode.S && current.count(LockMode.X) == 0) {
-                throw new IllegalMonitorStateException(
-                        "cannot upgrade the read lock " + name + " to a write lock; release the read lock first");
-            }
             try {
                 current.coverReentry(locks.requests, lease, wait);
             } catch (GrantLostException e) {

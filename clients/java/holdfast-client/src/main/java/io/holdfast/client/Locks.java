@@ -54,7 +54,8 @@ public final class Locks {
 
     /**
      * Returns {@link #readLock(String)} and {@link #lock(String)} as a pair. A writer can downgrade by acquiring the
-     * read lock and then releasing the write lock. A reader cannot upgrade.
+     * read lock and then releasing the write lock. A reader cannot upgrade: {@code tryLock} returns
+     * {@code false}, and the other methods throw {@link IllegalMonitorStateException}.
      */
     public ReadWriteLock readWriteLock(String name) {
         var read = readLock(name);

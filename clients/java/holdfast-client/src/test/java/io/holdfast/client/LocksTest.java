@@ -247,6 +247,17 @@ class LocksTest extends FakeNodeFixture {
     }
 
     @Test
+    void readerCannotUpgrade() throws InterruptedException {
+        var readLock = holdfast.locks().readLock(lock.name());
+        readLock.lock();
+        assertFalse(lock.tryLock());
+        assertFalse(lock.tryLock(Duration.ofHours(1), null));
+        assertThrows(IllegalMonitorStateException.class, lock::lock);
+        assertTrue(readLock.isHeld());
+        readLock.unlock();
+    }
+
+    @Test
     void nestedUnlocksReportALossOnce() {
         var loseSession = prepareSessionLoss();
         lock.lock();
