@@ -2,6 +2,7 @@ package io.holdfast.spring;
 
 import java.util.List;
 import java.util.Map;
+import org.springframework.data.domain.Limit;
 import org.springframework.data.domain.PageImpl;
 import org.springframework.data.domain.PageRequest;
 import org.springframework.data.domain.Pageable;
@@ -40,6 +41,11 @@ final class SpringDataValueTypes {
                         Pageable.class,
                         unpaged -> List.of(unpaged.getSort()),
                         parts -> Pageable.unpaged((Sort) parts.get(0))),
+                Limit.of(1).getClass(),
+                ValueType.of(
+                        "Limit", Limit.class, limit -> List.of(limit.max()), parts -> Limit.of((Integer) parts.get(0))),
+                Limit.unlimited().getClass(),
+                ValueType.of("Unlimited", Limit.class, unlimited -> List.of(), parts -> Limit.unlimited()),
                 Sort.class,
                 ValueType.of(
                         "Sort",

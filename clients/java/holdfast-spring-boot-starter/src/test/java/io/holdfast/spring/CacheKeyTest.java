@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.data.domain.Limit;
 import org.springframework.data.domain.PageRequest;
 
 class CacheKeyTest {
@@ -32,6 +33,8 @@ class CacheKeyTest {
         assertThat(CacheKey.of(new Box<>(Set.of(2, 1))).slot()).isEqualTo("{\"Box\":[{\"Set\":[\"1\",\"2\"]}]}");
         assertThat(CacheKey.of(PageRequest.of(1, 20)).slot())
                 .isEqualTo("{\"PageRequest\":[\"1\",\"20\",{\"Sort\":[]}]}");
+        assertThat(CacheKey.of(Limit.of(5)).slot()).isEqualTo("{\"Limit\":[\"5\"]}");
+        assertThat(CacheKey.of(Limit.unlimited()).slot()).isEqualTo("{\"Unlimited\":[]}");
     }
 
     @Test
