@@ -1,10 +1,14 @@
 package io.holdfast.client;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The state that all handles of a cache share within one client, so that their calls can share requests. */
 final class Caches implements AutoCloseable {
+
+    /** A loader that is running. */
+    record Load(String key, Thread thread) {}
 
     /** @param readsWithCopies the reads of handles that keep local copies */
     record Parts(
@@ -14,6 +18,7 @@ final class Caches implements AutoCloseable {
             EntryWrites puts,
             EntryWrites deletes,
             FillWaits fillWaits,
+            Set<Load> loads,
             CacheViews views) {}
 
     private final CacheCircuitBreaker breaker;
@@ -42,6 +47,7 @@ final class Caches implements AutoCloseable {
                 new EntryWrites(requests, background, "batch-put"),
                 new EntryWrites(requests, background, "batch-delete"),
                 new FillWaits(requests),
+                ConcurrentHashMap.newKeySet(),
                 new CacheViews(requests, background));
     }
 

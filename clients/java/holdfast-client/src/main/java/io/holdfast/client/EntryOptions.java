@@ -53,6 +53,11 @@ public final class EntryOptions {
         return ttl == null ? "" : "?ttl=" + Request.duration(ttl);
     }
 
+    /** Returns the parameter of a fill lease that limits the lifetime of a negative entry. */
+    String leaseParameter() {
+        return ttl == null ? "" : "; value-ttl=" + Request.duration(ttl);
+    }
+
     Request tag(Request request) {
         return tags.isEmpty()
                 ? request

@@ -62,15 +62,16 @@ public final class FillLease {
     /**
      * Stores the loaded value. If this throws, the lease is released.
      *
-     * @param value the value, or {@code null} to record for the cache's {@code negativeTtl} that there is none
+     * @param value the value, or {@code null} to record that there is none. That record has the tags of the options,
+     *     and lasts for the cache's {@code negativeTtl}, but no longer than a value would
      * @return {@code false} if nothing was stored because the entry or its leader has changed meanwhile
      */
     public boolean fill(Content value, EntryOptions options) {
         try {
             var request = value == null
-                    ? Request.put(cache.path(key) + "?absent=true", new byte[0], Content.JSON)
+                    ? options.tag(Request.put(cache.path(key) + "?absent=true", new byte[0], Content.JSON))
                     : cache.put(key, value, options);
-            cache.send(key, request.header("Fill-Lease", id));
+            cache.send(key, request.header("Fill-Lease", value == null ? id + options.leaseParameter() : id));
             return true;
         } catch (RuntimeException e) {
             if (e instanceof HoldfastException problem && problem.code().equals("fill-lease-void")) {

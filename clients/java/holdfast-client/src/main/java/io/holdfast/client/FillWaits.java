@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -11,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class FillWaits {
 
+    private static final System.Logger LOG = System.getLogger(FillWaits.class.getName());
     private static final Duration POLL = Duration.ofSeconds(20);
 
     private final CacheRequests requests;
@@ -50,6 +52,8 @@ final class FillWaits {
     }
 
     private CacheLookup poll(String key, EntryReads reads, Wait wait) throws InterruptedException {
+        var usual = Wait.of(POLL);
+        boolean hasWarned = false;
         // Long polls have no bulkhead, so in a burst only keys that another client is loading get one.
         for (boolean waits = polls.size() <= Bulkhead.SLOTS; ; waits = true) {
             var time = waits ? POLL : Duration.ZERO;
@@ -59,6 +63,14 @@ final class FillWaits {
             var found = reads.lookup(key, requests.send(key, poll, wait));
             if (found.entry().isPresent() || found.lease().isPresent() || found.isAbsent()) {
                 return found;
+            }
+            if (!hasWarned && usual.isOver()) {
+                hasWarned = true;
+                LOG.log(
+                        Level.WARNING,
+                        "still waiting for another load of {0} in the cache {1}; check that its loader is not blocked",
+                        key,
+                        requests.cache());
             }
         }
     }

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A cache that is shared by all clients of the cluster. A read sees every write that was acknowledged before it began,
@@ -33,6 +34,9 @@ public final class SharedCache {
 
     private static final Duration DEFINE_LIMIT = Duration.ofSeconds(3);
     private static final int BATCH_MAX = 1_000;
+
+    /** A chain of causes can be circular. */
+    private static final int CAUSES_MAX = 20;
 
     /** Members of a cache's description that are not settings. */
     private static final Set<String> NOT_SETTINGS = Set.of("cache", "version", "birth");
@@ -144,16 +148,45 @@ public final class SharedCache {
      * <p>A loaded value is returned without being cached if the entry was changed or deleted during the load, or if it
      * cannot be stored, for example because it is too large. The latter is logged as a warning, once per cause.
      *
-     * @param loader returns the value, or {@code null} if there is none, which is cached for {@code negativeTtl}
-     * @return the value, or {@code null} if there is none
+     * <p>After two loads in a row have stored nothing, the waiting callers all run their loaders. If a loader reads its own
+     * key on the same thread, the inner loader runs at once, and only the outer result is stored.
+     *
+     * @param loader returns the value, or {@code null} if there is none, which is {@linkplain FillLease#fill cached too}
+     * @return the value, or {@code null} if there is none; the stale value if the loader that should refresh it has failed
      * @throws InterruptedException if the thread is interrupted while waiting
      * @throws Exception if the loader throws it; the next waiting caller then loads the value
      */
     public Content get(String key, EntryOptions options, Callable<Content> loader) throws Exception {
+        var load = new Caches.Load(key, Thread.currentThread());
+        if (parts.loads().contains(load)) {
+            return loader.call();
+        }
         var found = parts.fillWaits().await(key, reads);
-        return found.lease().isPresent()
-                ? load(key, found.lease().get(), options, loader)
-                : found.entry().map(CacheEntry::value).orElse(null);
+        var cached = found.entry().map(CacheEntry::value).orElse(null);
+        if (found.lease().isEmpty()) {
+            return cached;
+        }
+        parts.loads().add(load);
+        try {
+            return load(key, found.lease().get(), options, loader);
+        } catch (Exception e) {
+            if (cached == null || isInterrupt(e)) {
+                throw e;
+            }
+            LOG.log(
+                    Level.WARNING,
+                    "returning the stale value of " + key + " in " + name + ", because its load failed",
+                    e);
+            return cached;
+        } finally {
+            parts.loads().remove(load);
+        }
+    }
+
+    private static boolean isInterrupt(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(CAUSES_MAX)
+                .anyMatch(InterruptedException.class::isInstance);
     }
 
     private Content load(String key, FillLease lease, EntryOptions options, Callable<Content> loader) throws Exception {

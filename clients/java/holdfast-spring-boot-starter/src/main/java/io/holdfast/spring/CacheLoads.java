@@ -5,6 +5,7 @@ import io.holdfast.client.CacheLookup;
 import io.holdfast.client.Content;
 import io.holdfast.client.FillLease;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +29,11 @@ final class CacheLoads {
     /** The asynchronous loads in this process by slot. Each future completes when its load has ended. */
     private final Map<String, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
 
+    private record LoaderCall(String slot, Thread thread) {}
+
+    /** A loader that reads its own key would wait for its own lease, so the inner loader runs without the cache. */
+    private final Set<LoaderCall> loaderCalls = ConcurrentHashMap.newKeySet();
+
     CacheLoads(CacheStore store, CacheExecutors executors) {
         this.store = store;
         this.executors = executors;
@@ -39,7 +45,10 @@ final class CacheLoads {
      * @param mayCache tested under the fill lease; if it fails, the lease is released and the cache is bypassed
      */
     Object get(CacheKey key, ResolvableType type, Supplier<?> loader, Predicate<CacheKey> mayCache) {
-        var load = new BlockingLoad(key, loader, mayCache);
+        if (isNested(key)) {
+            return loader.get();
+        }
+        var load = new BlockingLoad(key, () -> call(key, loader), mayCache);
         for (boolean mayDiscard = true; ; mayDiscard = false) {
             var entry = load.run();
             if (load.isLoaded) {
@@ -61,9 +70,26 @@ final class CacheLoads {
     /** Like {@link #get}, but occupies no thread while the value is being loaded. */
     CompletableFuture<Object> retrieve(
             CacheKey key, ResolvableType type, Supplier<? extends CompletableFuture<?>> loader) {
-        var load = new AsyncLoad(key, type, loader);
+        if (isNested(key)) {
+            return loader.get().thenApply(value -> value);
+        }
+        var load = new AsyncLoad(key, type, () -> call(key, loader));
         load.poll(CompletableFuture.completedFuture(null));
         return load.result;
+    }
+
+    private boolean isNested(CacheKey key) {
+        return loaderCalls.contains(new LoaderCall(key.slot(), Thread.currentThread()));
+    }
+
+    private <T> T call(CacheKey key, Supplier<T> loader) {
+        var call = new LoaderCall(key.slot(), Thread.currentThread());
+        loaderCalls.add(call);
+        try {
+            return loader.get();
+        } finally {
+            loaderCalls.remove(call);
+        }
     }
 
     /** Makes the client release the fill lease without writing. */
@@ -78,6 +104,7 @@ final class CacheLoads {
         private final Predicate<CacheKey> mayCache;
         private boolean isBypassed;
         private boolean isLoaded;
+        private boolean isUncacheable;
         private Object value;
 
         BlockingLoad(CacheKey key, Supplier<?> loader, Predicate<CacheKey> mayCache) {
@@ -90,7 +117,7 @@ final class CacheLoads {
         Content run() {
             try {
                 var entry = store.getOrLoad(key, this::load);
-                if (isLoaded) {
+                if (isLoaded && !isUncacheable) {
                     store.puts.increment();
                 }
                 return entry;
@@ -109,6 +136,7 @@ final class CacheLoads {
             isLoaded = true;
             var content = store.format.encode(key, value);
             if (content == null) {
+                isUncacheable = true;
                 throw new UncacheableException();
             }
             return content;
@@ -137,7 +165,7 @@ final class CacheLoads {
 
         private void proceed(CacheLookup lookup) {
             if (lookup.lease().isPresent()) {
-                fill(lookup.lease().get());
+                fill(lookup.lease().get(), lookup.entry().map(CacheEntry::value).orElse(null));
             } else if (lookup.entry().isPresent() || lookup.isAbsent()) {
                 use(lookup.entry().map(CacheEntry::value).orElse(null));
             } else {
@@ -166,7 +194,7 @@ final class CacheLoads {
             }
         }
 
-        private void fill(FillLease lease) {
+        private void fill(FillLease lease, Content stale) {
             lease.keepAlive();
             var ended = new CompletableFuture<Void>();
             running.put(key.slot(), ended);
@@ -178,10 +206,19 @@ final class CacheLoads {
                 running.remove(key.slot(), ended);
                 ended.complete(null);
             });
-            then(filled, result::complete);
+            then(filled.exceptionallyCompose(e -> fallBack(stale, e)), result::complete);
         }
 
-        private CompletableFuture<?> load() {
+        private CompletableFuture<Object> fallBack(Content stale, Throwable failure) {
+            var hit = store.format.decode(key, stale, type);
+            if (hit == null) {
+                return CompletableFuture.failedFuture(failure);
+            }
+            store.format.warnOnce("returns a stale value, because its load failed", key, failure);
+            return CompletableFuture.completedFuture(hit.get());
+        }
+
+        private CompletableFuture<Object> load() {
             store.misses.increment();
             return CompletableFuture.completedFuture(null)
                     .thenCompose(unused -> loader.get().<Object>thenApply(value -> value));

@@ -1,6 +1,7 @@
 package io.holdfast.spring;
 
 import static io.holdfast.spring.SingleEntryNode.ENTRY;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -19,6 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -108,6 +111,39 @@ class HoldfastCacheTest {
                 }))
                 .isInstanceOf(ValueRetrievalException.class)
                 .hasCauseInstanceOf(IOException.class);
+    }
+
+    @Test
+    void loaderThatReadsItsOwnKeyRunsTheInnerLoaderWithoutARequest() {
+        Supplier<CompletableFuture<String>> blocking = () -> completedFuture(cache.get("ann", this::load));
+        Supplier<CompletableFuture<String>> async = () -> cache.retrieve("ann", () -> completedFuture(load()));
+
+        for (var inner : List.of(blocking, async)) {
+            assertThat(cache.get("ann", () -> inner.get().join())).isEqualTo("Ann " + loads);
+            cache.evict("ann");
+            assertThat(cache.retrieve("ann", inner).join()).isEqualTo("Ann " + loads);
+            cache.evict("ann");
+        }
+
+        assertThat(loads).hasValue(4);
+        assertThat(node.calls("PUT " + ENTRY)).as("the outer results").hasSize(4);
+    }
+
+    @Test
+    void failedRefreshReturnsTheStaleValueUnlessItWasInterrupted() {
+        cache.put("ann", "stale");
+        var stale = server.found().with("Cache-Status", "n1; hit; detail=stale");
+        node.on("GET " + ENTRY, call -> stale.with("Fill-Lease", "3.2.f; ttl=10"));
+        Function<Exception, String> refresh = failure -> cache.get("ann", () -> {
+            throw failure;
+        });
+
+        assertThat(refresh.apply(new IOException())).isEqualTo("stale");
+        assertThat(cache.retrieve("ann", () -> CompletableFuture.failedFuture(new IOException()))
+                        .join())
+                .isEqualTo("stale");
+        assertThatThrownBy(() -> refresh.apply(new InterruptedException()))
+                .hasCauseInstanceOf(InterruptedException.class);
     }
 
     @Test
