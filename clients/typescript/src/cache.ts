@@ -1,16 +1,19 @@
+import { AsyncLocalStorage } from "node:async_hooks";
 import { requireFunction } from "./callbacks.js";
 import { type Codec, Content } from "./content.js";
-import { Handle } from "./context.js";
+import { type Context, Handle } from "./context.js";
+import { isOutage } from "./errors.js";
 import { FillLease } from "./fill-lease.js";
 import { fence, type Guarded } from "./grants.js";
 import type { Reply, Request } from "./transport.js";
 import { type Duration, known, members, type Patch, requireOptions, segment, textOf } from "./values.js";
-import { type Abortable, ignore, pause, RETRY_MILLIS } from "./waiting.js";
+import { type Abortable, ignore, now, pause, RETRY_MILLIS } from "./waiting.js";
 
 const MISSES = ["entry-unknown", "entry-absent"];
 /** Does not wait for another caller's loader, which would occupy the place of an ordinary request. */
 const FIRST_READ: Partial<Request> = { headers: { Prefer: "wait=0" } };
 const FILL_WAIT: Partial<Request> = { headers: { Prefer: "wait=5" }, wait: 5000, lane: "fillWait" };
+const LONG_WAIT_MILLIS = 20_000;
 const STALE_READ: Partial<Request> = { headers: { "Cache-Control": "max-stale" } };
 
 export interface CacheSettings {
@@ -43,6 +46,14 @@ interface View {
   state: string;
   entries: { key: string; version: string; value: string; contentType?: string; stale: boolean }[];
 }
+
+interface Load {
+  /** Undefined once the load has ended. */
+  context: Context | undefined;
+  path: string;
+}
+
+const enclosingLoads = new AsyncLocalStorage<Load[]>();
 
 export class Entry<T = unknown> extends Content<T> {
   readonly #codec: Codec;
@@ -102,12 +113,13 @@ export class Cache<T = unknown> extends Handle {
     const { ttl, tags, signal } = known(options, "ttl", "tags", "signal");
     const write = this.#write(key, ttl, tags);
     const request: Request = { ...write, method: "POST", path: `${write.path}/increment`, body: { by: String(by) } };
-    return BigInt((await this.context.transport.json<{ value: string }>(request, signal)).value);
+    const { content } = await this.context.caches.send(request, signal);
+    return BigInt((content.json() as { value: string }).value);
   }
 
   /** Deletes all entries that have one of the tags. */
   async purge(...tags: string[]): Promise<void> {
-    await this.context.transport.send({ method: "POST", path: `${this.path}/purge`, body: { tags } });
+    await this.context.caches.send({ method: "POST", path: `${this.path}/purge`, body: { tags } });
   }
 
   /**
@@ -123,13 +135,36 @@ export class Cache<T = unknown> extends Handle {
     const { ttl, tags, signal } = known(options, "ttl", "tags", "signal");
     requireFunction("the loader", load);
     const write = this.#write(key, ttl, tags);
+    const { context } = this;
+    // A nested call would wait for its own lease.
+    const isNested = enclosingLoads.getStore()?.some((each) => each.context === context && each.path === write.path);
+    const reply = isNested
+      ? undefined
+      : await this.#awaitEntry(write.path, signal).catch((error) => this.#bypassInOutage(error));
+    if (!reply) {
+      const value = await load();
+      return (value === undefined ? value : context.config.codec.decode(context.config.codec.encode(value))) as V;
+    }
+    const lease = reply.header("Fill-Lease");
+    return (lease ? await this.#load(write, lease, load, signal) : this.#entryOf(reply)?.value) as V;
+  }
+
+  /** Returns an entry, its recorded absence, or the lease to load it. */
+  async #awaitEntry(path: string, signal?: AbortSignal): Promise<Reply> {
+    let warnAt = now() + LONG_WAIT_MILLIS;
     for (let mode = FIRST_READ; ; mode = FILL_WAIT) {
-      const reply = await this.#read(write.path, mode, signal);
-      const lease = reply.header("Fill-Lease");
-      if (lease) return (await this.#load(write, lease, load, signal)) as V;
-      if (reply.code !== "entry-unknown") return this.#entryOf(reply)?.value as V;
+      const reply = await this.#read(path, mode, signal);
+      if (reply.header("Fill-Lease") || reply.code !== "entry-unknown") return reply;
+      if (now() >= warnAt) {
+        warnAt = Infinity;
+        this.context.config.warn(`still waiting for another load of ${path}; check that its loader is not blocked`);
+      }
       if (mode === FILL_WAIT) await pause(RETRY_MILLIS, signal);
     }
+  }
+
+  #bypassInOutage(error: unknown): undefined {
+    if (this.context.config.cacheTimeout === undefined || !isOutage(error)) throw error;
   }
 
   /** Yields the entries with a prefix now and after changes, until the client is closed. */
@@ -150,7 +185,7 @@ export class Cache<T = unknown> extends Handle {
     let value: unknown;
     let body: Content | undefined;
     try {
-      value = await load();
+      value = await runLoader({ context: this.context, path: write.path }, load);
       body = value === undefined ? undefined : codec.encode(value);
     } catch (error) {
       await lease.release();
@@ -165,7 +200,7 @@ export class Cache<T = unknown> extends Handle {
   }
 
   #read(path: string, mode: Partial<Request>, signal?: AbortSignal): Promise<Reply> {
-    return this.context.transport.send({ method: "GET", path, accept: MISSES, ...mode }, signal);
+    return this.context.caches.send({ method: "GET", path, accept: MISSES, ...mode }, signal);
   }
 
   #entryOf({ code, header, content }: Reply): Entry<T> | undefined {
@@ -196,7 +231,16 @@ export class Cache<T = unknown> extends Handle {
     const { ifVersion, guard, signal } = known(options, "ifVersion", "guard", "signal");
     const headers = { ...request.headers, ...fence(guard) };
     if (ifVersion !== undefined) headers["If-Match"] = `"${ifVersion}"`;
-    return !(await this.context.transport.send({ ...request, headers, accept: ["version-differs"] }, signal)).code;
+    return !(await this.context.caches.send({ ...request, headers, accept: ["version-differs"] }, signal)).code;
+  }
+}
+
+/** Marks the asynchronous context of the loader. Work that the loader starts inherits it, and can outlive the load. */
+async function runLoader(load: Load, loader: () => unknown): Promise<unknown> {
+  try {
+    return await enclosingLoads.run([...(enclosingLoads.getStore() ?? []), load], loader);
+  } finally {
+    load.context = undefined;
   }
 }
 

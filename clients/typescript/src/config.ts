@@ -18,6 +18,11 @@ export interface ClientOptions {
   lockDelay?: Duration;
   /** How long a request is retried. The default is 15 seconds. */
   requestTimeout?: Duration;
+  /**
+   * A shorter limit for the entries of caches. If it is set, `getOrLoad` bypasses an unavailable cache. After a
+   * timeout, the other calls of that cache fail immediately until it responds again.
+   */
+  cacheTimeout?: Duration | undefined;
   /** How many ordinary requests are in progress at once. Further calls wait for their turn. The default is 32. */
   requestsMax?: number;
   /** Replaces JSON as the format of message bodies and cache values. */
@@ -33,7 +38,7 @@ export type Config = ReturnType<typeof configure>;
 export function configure(options: ClientOptions) {
   requireOptions(options, 'options, such as { url: "http://127.0.0.1:8081" }');
   const { url = process.env.HOLDFAST_URL, key, keyFile, fetch, onWarning, serializer, ...rest } = options;
-  known(rest, "sessionName", "sessionTtl", "lockDelay", "requestTimeout", "requestsMax");
+  known(rest, "sessionName", "sessionTtl", "lockDelay", "requestTimeout", "cacheTimeout", "requestsMax");
   const { sessionName = "node", sessionTtl = "15s", lockDelay = 0, requestTimeout = "15s", requestsMax = 32 } = rest;
   if (!url?.length) throw new TypeError("pass url, such as http://127.0.0.1:8081, or set HOLDFAST_URL");
   if (key !== undefined && keyFile !== undefined) throw new TypeError("pass either key or keyFile, not both");
@@ -41,6 +46,10 @@ export function configure(options: ClientOptions) {
   if (ttl < 2000 || ttl > 3_600_000) throw new RangeError(`sessionTtl must be 2s to 1h, but is ${ttl}ms`);
   const timeout = millis("requestTimeout", requestTimeout);
   if (!timeout) throw new RangeError("requestTimeout must be positive");
+  const cacheTimeout = rest.cacheTimeout === undefined ? undefined : millis("cacheTimeout", rest.cacheTimeout);
+  if (cacheTimeout !== undefined && (!cacheTimeout || cacheTimeout > timeout)) {
+    throw new RangeError(`cacheTimeout must be positive and at most requestTimeout, but is ${cacheTimeout}ms`);
+  }
   if (serializer !== undefined) {
     requireFunction("serializer.encode", serializer.encode);
     requireFunction("serializer.decode", serializer.decode);
@@ -51,6 +60,7 @@ export function configure(options: ClientOptions) {
     key: keyFile === undefined ? keySource(key) : keyFileSource(keyFile),
     session: { name: sessionName, ttl, lockDelay: millis("lockDelay", lockDelay) },
     timeout,
+    cacheTimeout,
     fetch,
     requestsMax: positiveInteger("requestsMax", requestsMax),
     codec: new Codec(serializer, warn),

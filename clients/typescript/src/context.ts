@@ -1,5 +1,6 @@
 import { hostname } from "node:os";
 import { isDeepStrictEqual } from "node:util";
+import { CacheBreaker } from "./cache-breaker.js";
 import { Callbacks } from "./callbacks.js";
 import { CloseDeadline } from "./close-deadline.js";
 import type { Config } from "./config.js";
@@ -26,6 +27,7 @@ const abandonedSessions = new FinalizationRegistry<[Session, Config]>(async ([se
 /** The state that the handles of one client share. */
 export class Context {
   readonly transport: Transport;
+  readonly caches: CacheBreaker;
   readonly activities = new Set<Activity>();
   readonly callbacks = new Callbacks();
   readonly sequencer = new Sequencer();
@@ -38,6 +40,7 @@ export class Context {
 
   constructor(readonly config: Config) {
     this.transport = new Transport(config);
+    this.caches = new CacheBreaker(this.transport, config);
   }
 
   async session(signal?: AbortSignal): Promise<Session> {

@@ -8,6 +8,7 @@ import { ignore } from "./waiting.js";
 
 /** The right to load one cache entry while other callers wait. It is renewed until `fill` or `release`. */
 export class FillLease {
+  readonly #id: string;
   readonly #request: Pick<Request, "path" | "headers">;
   readonly #timer: NodeJS.Timeout;
   #renewing = false;
@@ -23,7 +24,8 @@ export class FillLease {
     header: string,
     private readonly signal: AbortSignal | undefined,
   ) {
-    this.#request = { path: `${write.path}/fill-lease`, headers: { "Fill-Lease": header.replace(/;.*/, "") } };
+    this.#id = header.replace(/;.*/, "");
+    this.#request = { path: `${write.path}/fill-lease`, headers: { "Fill-Lease": this.#id } };
     const ttl = 1000 * (Number(/ttl=([\d.]+)/.exec(header)?.[1]) || 1);
     this.#timer = setInterval(() => void this.#renew(ttl), ttl / 3).unref();
   }
@@ -31,12 +33,13 @@ export class FillLease {
   /** Stores the value, or its absence, unless the entry has changed. A failure is only a warning. */
   async fill(body: Content | undefined): Promise<void> {
     const { write, context } = this;
+    const ttl = !body && write.query?.ttl ? `; value-ttl=${write.query.ttl}` : "";
     try {
-      await context.transport.send({
+      await context.caches.send({
         ...write,
         body,
         query: body ? write.query : { absent: true },
-        headers: { ...write.headers, ...this.#request.headers },
+        headers: { ...write.headers, "Fill-Lease": this.#id + ttl },
         accept: ["fill-lease-void"],
         lane: "fill",
       });
@@ -50,11 +53,12 @@ export class FillLease {
   /** Passes the lease to the next caller. */
   async release(): Promise<void> {
     clearInterval(this.#timer);
-    await this.context.transport
+    await this.context.caches
       .send({ ...this.#request, method: "DELETE", timeout: FAREWELL_MILLIS, lane: "fill" })
       .catch(ignore);
   }
 
+  /** Bypasses the circuit breaker, because a failed renewal costs at most a second load. */
   async #renew(timeout: number): Promise<void> {
     if (this.signal?.aborted) return clearInterval(this.#timer);
     if (this.#renewing) return;

@@ -4,7 +4,7 @@ import functools
 from collections.abc import AsyncGenerator, Callable, Iterable, Iterator, Sequence
 from typing import Any, Concatenate, Generic, Self, TypeVar, Unpack
 
-from ._cache import AsyncCache, FillLease
+from ._cache import AsyncCache, Load
 from ._callbacks import ThreadCallback
 from ._client import AsyncHoldfast
 from ._config import ClientOptions
@@ -307,12 +307,13 @@ class Cache(_Wrapper[AsyncCache]):
         self, key: str, load: Callable[[], object], *, ttl: Duration | None = None, tags: Sequence[str] = ()
     ) -> Any:
         """Returns the decoded value. On a miss, one caller in the cluster loads it, on its own thread."""
-        found = block(self._inner._get_or_lease(key, ttl, tags))
-        if not isinstance(found, FillLease):
+        found = block(self._inner._find(key, ttl, tags))
+        if not isinstance(found, Load):
             return found and found.value
         with _Closing(found):
             try:
-                value = load()
+                with found.running():
+                    value = load()
             except Exception as error:
                 if stale := block(found.fall_back(error)):
                     return stale.value

@@ -1,10 +1,13 @@
 import asyncio
 import base64
 import json
+import math
 import re
-from collections.abc import AsyncGenerator, Awaitable, Callable, Sequence
-from contextlib import suppress
+from collections.abc import AsyncGenerator, Awaitable, Callable, Iterator, Sequence
+from contextlib import contextmanager, suppress
+from contextvars import ContextVar
 from dataclasses import dataclass
+from time import monotonic
 from typing import Any, Literal, TypedDict, Unpack
 
 from ._context import FAREWELL_SECONDS, Context
@@ -18,6 +21,7 @@ from ._values import Content, Duration, Json, decoded_by, members, merge_patch, 
 
 _MISSES = ("entry-unknown", "entry-absent")
 _FILL_WAIT_SECONDS = 5
+_LONG_WAIT_SECONDS = 20
 _ANY_AGE_SECONDS = 365 * 24 * 3600
 
 
@@ -40,15 +44,25 @@ class Entry(Content):
     stale: bool = False
 
 
-class FillLease(Resource):
-    """The exclusive right to load an entry. Closing it unused passes it to the next caller."""
+class Load(Resource):
+    """One call of a loader. This class stores nothing, for calls that bypass the cache."""
 
-    def __init__(self, context: Context, write: Request, lease: str) -> None:
+    def __init__(self, context: Context, write: Request) -> None:
         self._context, self._write = context, write
-        self._header = {"Fill-Lease": lease.partition(";")[0]}
-        self._used = False
-        ttl = re.search(r"ttl=(\d+)", lease)
-        self._renewing = spawn(self._renew(max(int(ttl[1]) if ttl else 0, 1)))
+        self._running = False
+
+    @contextmanager
+    def running(self) -> Iterator[None]:
+        """Encloses the loader. Tasks that it starts inherit the context, and can outlive it."""
+        self._running, token = True, _enclosing_loads.set((*_enclosing_loads.get(), self))
+        try:
+            yield
+        finally:
+            self._running = False
+            _enclosing_loads.reset(token)
+
+    def encloses(self, context: Context, path: str) -> bool:
+        return self._running and self._context is context and self._write.path == path
 
     def encode(self, value: object) -> Content | None:
         """Returns a loaded value as other callers will read it."""
@@ -59,25 +73,49 @@ class FillLease(Resource):
 
     async def fill(self, content: Content | None) -> None:
         """Stores the value, unless it is outdated or cannot be stored."""
+
+    async def fall_back(self, failure: Exception) -> Entry | None:
+        """Returns the stale entry that the cache retains for a failed load, if any."""
+        return None
+
+    async def close(self) -> None:
+        pass
+
+
+_enclosing_loads: ContextVar[tuple[Load, ...]] = ContextVar("holdfast_loads", default=())
+
+
+class FillLease(Load):
+    """The exclusive right to load an entry. Closing it unused passes it to the next caller."""
+
+    def __init__(self, context: Context, write: Request, lease: str) -> None:
+        super().__init__(context, write)
+        self._header = {"Fill-Lease": lease.partition(";")[0]}
+        self._used = False
+        ttl = re.search(r"ttl=(\d+)", lease)
+        self._renewing = spawn(self._renew(max(int(ttl[1]) if ttl else 0, 1)))
+
+    async def fill(self, content: Content | None) -> None:
         write = self._write
         write.lane = Lane.FILL
         write.body, write.accept = content, ("fill-lease-void",)
         write.headers = {**write.headers, **self._header}
         if content is None:
+            if write.query:
+                write.headers["Fill-Lease"] += f"; value-ttl={write.query['ttl']}"
             write.query = {"absent": True}
         try:
-            await self._context.json(write)
+            await _send(self._context, write)
             self._used = True
         except HoldfastError as error:
             log.warning("cannot store the loaded value of %s: %s", write.path, error)
 
     @on_private_loop
     async def fall_back(self, failure: Exception) -> Entry | None:
-        """Returns the stale entry that the cache retains for a failed load, if any."""
         headers = {"Cache-Control": f"max-stale={_ANY_AGE_SECONDS}"}
         request = Request("GET", self._write.path, headers=headers, timeout=FAREWELL_SECONDS, lane=Lane.FILL)
         with suppress(HoldfastError):
-            entry = _entry(self._context, await self._context.process.transport.send(request))
+            entry = _entry(self._context, await _send(self._context, request))
             if entry and entry.stale:
                 log.warning("returning the stale value of %s, because its load failed", request.path, exc_info=failure)
                 return entry
@@ -88,21 +126,20 @@ class FillLease(Resource):
         self._renewing.cancel()
         if not self._used:
             with suppress(HoldfastError):  # it expires
-                await self._send("DELETE", FAREWELL_SECONDS)
+                await _send(self._context, self._request("DELETE", FAREWELL_SECONDS))
 
     async def _renew(self, ttl: float) -> None:
         while True:
             await asyncio.sleep(ttl / 3)
-            try:
-                await self._send("POST", ttl / 2)
+            try:  # bypasses the circuit breaker, because a failed renewal costs at most a second load
+                await self._context.json(self._request("POST", ttl / 2))
             except OUTAGES as error:
                 log.debug("cannot renew the fill lease of %s: %s", self._write.path, error)
             except HoldfastError:  # the lease is void, or the node is too old to renew it
                 return
 
-    async def _send(self, method: str, timeout: float) -> None:
-        path = f"{self._write.path}/fill-lease"
-        await self._context.json(Request(method, path, headers=self._header, timeout=timeout, lane=Lane.FILL))
+    def _request(self, method: str, timeout: float) -> Request:
+        return Request(method, f"{self._write.path}/fill-lease", headers=self._header, timeout=timeout, lane=Lane.FILL)
 
 
 class AsyncCache:
@@ -124,7 +161,7 @@ class AsyncCache:
     @on_private_loop
     async def get(self, key: str) -> Entry | None:
         request = Request("GET", self._at(key), accept=_MISSES)
-        return _entry(self._context, await self._context.process.transport.send(request))
+        return _entry(self._context, await _send(self._context, request))
 
     async def set(
         self,
@@ -151,22 +188,23 @@ class AsyncCache:
     async def increment(self, key: str, by: int = 1, *, ttl: Duration | None = None) -> int:
         """Adds to a counter atomically, and returns its value. `ttl` applies to a new counter."""
         request = Request("POST", f"{self._at(key)}/increment", {"by": by}, query=members(ttl=ttl))
-        return int((await self._context.json(request))["value"])
+        return int((await _send(self._context, request)).json()["value"])
 
     async def purge(self, *tags: str) -> None:
         """Deletes all entries that have one of the tags."""
-        await self._context.json(Request("POST", f"{self._path}/purge", {"tags": tags}))
+        await _send(self._context, Request("POST", f"{self._path}/purge", {"tags": tags}))
 
     async def get_or_load(
         self, key: str, load: Callable[[], Awaitable[object]], *, ttl: Duration | None = None, tags: Sequence[str] = ()
     ) -> Any:
         """Returns the decoded value. On a miss, one caller in the cluster loads it, and the others wait."""
-        found = await self._get_or_lease(key, ttl, tags)
-        if not isinstance(found, FillLease):
+        found = await self._find(key, ttl, tags)
+        if not isinstance(found, Load):
             return found and found.value
         async with found:
             try:
-                value = await load()
+                with found.running():
+                    value = await load()
             except Exception as error:
                 if stale := await found.fall_back(error):
                     return stale.value
@@ -179,17 +217,32 @@ class AsyncCache:
         return self._context.watch(f"{self._path}/view", "state", self._view, prefix=prefix, base64="true")
 
     @on_private_loop
-    async def _get_or_lease(self, key: str, ttl: Duration | None, tags: Sequence[str]) -> Entry | FillLease | None:
+    async def _find(self, key: str, ttl: Duration | None, tags: Sequence[str]) -> Entry | Load | None:
         write = self._write(key, ttl, tags)
+        if any(load.encloses(self._context, write.path) for load in _enclosing_loads.get()):
+            return Load(self._context, write)  # it would wait for its own lease
+        try:
+            return await self._get_or_lease(write)
+        except OUTAGES as error:
+            if self._context.config.cache_timeout is None:
+                raise
+            log.debug("loading %s without the cache: %s", write.path, error)
+            return Load(self._context, write)
+
+    async def _get_or_lease(self, write: Request) -> Entry | FillLease | None:
         wait, lane = 0, Lane.CALL  # only callers that must wait for a load queue behind other such callers
+        warn_at = monotonic() + _LONG_WAIT_SECONDS
         while True:
             prefer = {"Prefer": f"wait={wait}"}
             request = Request("GET", write.path, headers=prefer, accept=_MISSES, wait=wait, lane=lane)
-            response = await self._context.process.transport.send(request)
+            response = await _send(self._context, request)
             if lease := response.headers.get("fill-lease"):
                 return FillLease(self._context, write, lease)
             if response.status < 300 or response.json()["code"] == "entry-absent":
                 return _entry(self._context, response)
+            if monotonic() >= warn_at:
+                warn_at = math.inf
+                log.warning("still waiting for another load of %s; check that its loader is not blocked", write.path)
             if wait:
                 await asyncio.sleep(RETRY_SECONDS)
             wait, lane = _FILL_WAIT_SECONDS, Lane.FILL_WAIT
@@ -215,7 +268,12 @@ class AsyncCache:
     async def _change(self, request: Request, version: int | None, guard: GrantState | None) -> bool:
         condition = {} if version is None else {"If-Match": f'"{version}"'}
         request.headers, request.accept = {**request.headers, **condition, **fence(guard)}, ("version-differs",)
-        return "code" not in await self._context.json(request)
+        return (await _send(self._context, request)).status < 300
+
+
+@on_private_loop
+async def _send(context: Context, request: Request) -> Response:
+    return await context.process.caches.send(request)
 
 
 def _entry(context: Context, response: Response) -> Entry | None:

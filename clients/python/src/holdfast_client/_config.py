@@ -29,6 +29,11 @@ class ClientOptions(TypedDict, total=False):
     """How long a lost lock stays unavailable to others."""
     request_timeout: Duration
     """How long a request is retried. The default is 15 seconds."""
+    cache_timeout: Duration | None
+    """A shorter limit for the entries of caches. If it is set, `get_or_load` bypasses an unavailable cache.
+
+    After a timeout, the other calls of that cache fail immediately until it responds again.
+    """
     requests_max: int
     """How many calls are sent at once, while the others wait for their turn. The default is 32."""
     serializer: Serializer | None
@@ -52,6 +57,8 @@ class Config:
         self.session_ttl = seconds("session_ttl", options.get("session_ttl", 15))
         self.lock_delay = seconds("lock_delay", options.get("lock_delay", 0))
         self.timeout = seconds("request_timeout", options.get("request_timeout", 15))
+        cache_timeout = options.get("cache_timeout")
+        self.cache_timeout = None if cache_timeout is None else seconds("cache_timeout", cache_timeout)
         self.requests_max = positive_int("requests_max", options.get("requests_max", 32))
         self.serializer = options.get("serializer")
         if self.serializer is not None and not all(hasattr(self.serializer, name) for name in ("encode", "decode")):
@@ -60,6 +67,8 @@ class Config:
             raise ValueError(f"session_ttl must be 2 to 3600 seconds, but is {self.session_ttl}")
         if not self.timeout:
             raise ValueError("request_timeout must be positive")
+        if self.cache_timeout is not None and not 0 < self.cache_timeout <= self.timeout:
+            raise ValueError(f"cache_timeout must be positive and at most request_timeout, but is {self.cache_timeout}")
 
 
 def _address(url: str) -> str:

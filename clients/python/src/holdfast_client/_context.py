@@ -13,6 +13,7 @@ from time import monotonic
 from typing import Any
 from weakref import WeakValueDictionary, finalize
 
+from ._breaker import CacheBreaker
 from ._callbacks import LOOP_CHECK_SECONDS, Callback
 from ._config import Config
 from ._errors import OUTAGES, ClosedError, HoldfastError, closed_error
@@ -37,6 +38,7 @@ class Process:
 
     def __init__(self, config: Config) -> None:
         self.transport = Transport(config)
+        self.caches = CacheBreaker(self.transport)
         self.activities: set[Activity] = set()
         self.member_turns: WeakValueDictionary[str, asyncio.Lock] = WeakValueDictionary()
         self.refuses_grants = False

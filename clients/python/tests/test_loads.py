@@ -1,0 +1,81 @@
+"""What the load table of the conformance suite does not cover."""
+
+import asyncio
+import json
+
+import pytest
+from stub_node import Reply, Seen, StubNode
+from support import eventually
+
+from holdfast_client import AsyncHoldfast, Holdfast, UnavailableError, _cache
+
+
+def problem(status: int, code: str, *headers: tuple[str, str]) -> Reply:
+    return Reply(json.dumps({"code": code}).encode(), list(headers), status)
+
+
+def test_outage_fails_loads_unless_cache_timeout_is_set(stub: StubNode) -> None:
+    stub.respond = lambda seen: problem(503, "no-leader") if "caches/down" in seen.line else None
+    with Holdfast(stub.url, request_timeout=1) as client, pytest.raises(UnavailableError):
+        client.cache("down").get_or_load("k", lambda: 1)
+    with Holdfast(stub.url, cache_timeout=3) as client:
+        cache = client.cache("down")
+        assert cache.get_or_load("k", lambda: (1, 2)) == [1, 2]
+        with pytest.raises(UnavailableError, match="not sent"):
+            cache.delete("k")
+        assert client.cache("other").delete("k")
+        stub.respond = lambda _: None
+        eventually(lambda: cache.get_or_load("k", lambda: None))
+
+
+def test_unreachable_backing_store_does_not_stop_other_calls(stub: StubNode) -> None:
+    stub.respond = lambda seen: problem(503, "store-unreachable") if seen.line.startswith("GET") else None
+    with Holdfast(stub.url, cache_timeout=3) as client:
+        assert client.cache("c").get_or_load("k", lambda: 1) == 1
+        assert client.cache("c").delete("k")
+
+
+@pytest.mark.parametrize("timeout", [0, 16])
+def test_cache_timeout_must_be_within_the_request_timeout(stub: StubNode, timeout: int) -> None:
+    with pytest.raises(ValueError, match="at most request_timeout"):
+        Holdfast(stub.url, cache_timeout=timeout)
+
+
+def test_task_that_outlives_its_loader_uses_the_cache(stub: StubNode) -> None:
+    def miss_once(seen: Seen) -> Reply | None:
+        return problem(404, "entry-unknown", ("Fill-Lease", "1.1.1; ttl=10")) if seen is stub.requests[0] else None
+
+    async def main() -> None:
+        ended, tasks = asyncio.Event(), []
+
+        async def later() -> object:
+            await ended.wait()
+            return await cache.get_or_load("k", lambda: asyncio.sleep(0, "uncached"))
+
+        async def load() -> int:
+            tasks.append(asyncio.create_task(later()))
+            return 1
+
+        async with AsyncHoldfast(stub.url) as client:
+            cache = client.cache("c")
+            await cache.get_or_load("k", load)
+            ended.set()
+            assert await tasks[0] != "uncached"
+
+    stub.respond = miss_once
+    asyncio.run(main())
+
+
+def test_long_wait_is_logged_once(
+    stub: StubNode, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(_cache, "_LONG_WAIT_SECONDS", 0)
+    stub.respond = lambda _: problem(404, "entry-unknown") if len(stub.requests) < 3 else None
+    with Holdfast(stub.url) as client:
+        client.cache("c").get_or_load("k", lambda: 1)
+    assert caplog.text.count("still waiting") == 1
+
+
+def test_lease_of_zero_causes_a_warning(stub: StubNode, caplog: pytest.LogCaptureFixture) -> None:
+    with Holdfast(stub.url) as client, client.lock("job", lease=0):
+        assert "never expires" in caplog.text

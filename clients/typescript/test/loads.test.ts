@@ -1,0 +1,67 @@
+// What the load table of the conformance suite does not cover.
+
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
+import { Holdfast, UnavailableError } from "holdfast-client";
+import { Reply, StubNode } from "./stub-node.js";
+
+const problem = (status: number, code: string, headers = {}) => new Reply(JSON.stringify({ code }), headers, status);
+
+test("an outage fails loads by default", async () => {
+  await using node = await StubNode.start({ requestTimeout: "1s" });
+  node.respond = () => problem(503, "no-leader");
+  await assert.rejects(
+    node.client.cache("c").getOrLoad("k", () => 1),
+    UnavailableError,
+  );
+});
+
+test("with cacheTimeout, loads bypass a cache and its other calls fail at once until it responds", async () => {
+  await using node = await StubNode.start({ cacheTimeout: "3s" });
+  node.respond = ({ line }) => (line.includes("caches/down") ? problem(503, "no-leader") : undefined);
+  const cache = node.client.cache("down");
+  assert.equal(await cache.getOrLoad("k", () => new Date(0)), "1970-01-01T00:00:00.000Z");
+  await assert.rejects(cache.delete("k"), /not sent/);
+  assert.ok(await node.client.cache("other").delete("k"));
+  node.respond = () => "cached";
+  for (let tries = 0; (await cache.getOrLoad("k", () => "loaded")) === "loaded"; tries++) {
+    assert.ok(tries < 600, "the cache is used again");
+    await sleep(100);
+  }
+});
+
+test("an unreachable backing store does not stop other calls", async () => {
+  await using node = await StubNode.start({ cacheTimeout: "3s" });
+  node.respond = ({ line }) => (line.startsWith("GET") ? problem(503, "store-unreachable") : undefined);
+  assert.equal(await node.client.cache("c").getOrLoad("k", () => 1), 1);
+  assert.ok(await node.client.cache("c").delete("k"));
+});
+
+test("cacheTimeout must be within requestTimeout", () => {
+  for (const cacheTimeout of [0, 16_000]) {
+    assert.throws(() => new Holdfast({ url: "http://127.0.0.1:1", cacheTimeout }), /at most requestTimeout/);
+  }
+});
+
+test("work that outlives its loader uses the cache", async () => {
+  await using node = await StubNode.start();
+  const miss = problem(404, "entry-unknown", { "Fill-Lease": "1.1.1; ttl=10" });
+  node.respond = () => (node.requests.length === 1 ? miss : "cached");
+  const cache = node.client.cache("c");
+  const ended = new AbortController();
+  let later: Promise<unknown> | undefined;
+  await cache.getOrLoad("k", () => {
+    later = once(ended.signal, "abort").then(() => cache.getOrLoad("k", () => "uncached"));
+    return 1;
+  });
+  ended.abort();
+  assert.equal(await later, "cached");
+});
+
+test("a lease of zero causes a warning", async () => {
+  await using node = await StubNode.start();
+  await using _ = await node.client.lock("job", { lease: 0 });
+  assert.match(node.warnings.join(), /never expires/);
+});
