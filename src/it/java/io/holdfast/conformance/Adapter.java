@@ -24,8 +24,11 @@ record Adapter(String name, JsonNode declaration) {
     private static final String SPRING_SOURCE = "src/it-client/java/io/holdfast/conformance/SpringAdapter.java";
     private static final String SPRING_CLASSES = "target/conformance";
     private static final String STARTER = "clients/java/holdfast-spring-boot-starter/target/classes";
-    private static final Pattern SPRING_LIBRARIES =
-            Pattern.compile("/(spring|jackson|micrometer|slf4j|commons-logging|jspecify)-[^/]*jar$");
+
+    /** The starter's required dependencies. The server's other libraries would configure themselves in an application. */
+    private static final Pattern SPRING_LIBRARIES = Pattern.compile(
+            "/(spring-(boot|boot-autoconfigure|core|context|beans|aop|expression|messaging)|jackson-(core|databind|annotations)"
+                    + "|micrometer-(observation|commons)|slf4j-api|commons-logging|jspecify)-\\d[^/]*jar$");
 
     static List<Adapter> all() {
         return JsonPatterns.JSON
@@ -45,16 +48,28 @@ record Adapter(String name, JsonNode declaration) {
         return selected;
     }
 
-    /** Returns this Java adapter with the starter's listeners as its workers. It uses the server's copy of Spring. */
-    Adapter withSpring() {
+    /** Returns the adapters, followed by that of the starter if they include Java. */
+    static List<Adapter> andSpring(List<Adapter> adapters) {
+        var spring = adapters.stream().filter(it -> it.name.equals("java")).map(Adapter::withSpring);
+        return Stream.concat(adapters.stream(), spring).toList();
+    }
+
+    /** Returns the class path of the Java client and the starter, with the server's copy of Spring. */
+    static String springClassPath() {
         assertThat(Path.of(STARTER))
                 .as("the output of ./mvnw -f clients/java compile")
                 .isDirectory();
         var libraries = Pattern.compile(File.pathSeparator)
                 .splitAsStream(System.getProperty("java.class.path"))
                 .filter(SPRING_LIBRARIES.asPredicate());
-        var path = Stream.concat(Stream.of(SPRING_CLASSES, CLIENT_CLASSES, STARTER), libraries)
+        return Stream.concat(Stream.of(CLIENT_CLASSES, STARTER), libraries)
+                .map(entry -> Path.of(entry).toAbsolutePath().toString())
                 .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /** Returns this Java adapter with the starter's listeners as its workers, and cached methods as its loads. */
+    private Adapter withSpring() {
+        var path = SPRING_CLASSES + File.pathSeparator + springClassPath();
         String[] arguments = {"-proc:none", "-d", SPRING_CLASSES, "--class-path=" + path, SPRING_SOURCE};
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
                 .isZero();

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 record Guide(String name, String markdown) {
 
     private static final Pattern SOURCE =
-            Pattern.compile("(?ms)^```(?:java|python|typescript)\\n((?://|#) (\\S+)\\n.*?)^```");
+            Pattern.compile("(?ms)^```(?:java|properties|python|typescript)\\n((?://|#) (\\S+)\\n.*?)^```");
     private static final Pattern OUTPUT = Pattern.compile("(?ms)^```text\\n(.*?)^```");
 
     static Guide read(String name) throws IOException {
@@ -31,8 +31,11 @@ record Guide(String name, String markdown) {
 
     /** Returns the output that the page shows for its programs. */
     String output() {
-        var output = OUTPUT.matcher(markdown);
-        assertThat(output.find()).as("%s shows an output", name).isTrue();
-        return output.group(1);
+        assertThat(outputs()).as("the outputs that %s shows", name).isNotEmpty();
+        return outputs().getFirst();
+    }
+
+    List<String> outputs() {
+        return OUTPUT.matcher(markdown).results().map(it -> it.group(1)).toList();
     }
 }

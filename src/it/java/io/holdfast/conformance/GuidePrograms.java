@@ -8,6 +8,8 @@ import io.holdfast.fixture.Tool;
 import io.holdfast.testing.Eventually;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +34,7 @@ final class GuidePrograms {
     private static final String JAVA = System.getProperty("java.home") + "/bin/java";
 
     private static final String CLIENT = absolute(Adapter.CLIENT_CLASSES);
-    private static final String CLASS_PATH = "." + File.pathSeparator + CLIENT;
+    private static final String SPRING_PROGRAM = "Caching.java";
 
     private final ConformanceCluster cluster;
     private final Path directory;
@@ -49,6 +51,8 @@ final class GuidePrograms {
         }
         var worker = extract("worker");
         var scheduledJob = extract("scheduled-job");
+        var caching = Guide.read("caching");
+        caching.extractTo(directory);
         Guide.read("testing").extractTo(directory);
         new Tool("env").run("clients/conformance/compile-guides", directory.toString());
         compileJava();
@@ -59,6 +63,7 @@ final class GuidePrograms {
         }
         checks.add("guide worker", () -> runWorkers(worker));
         checks.add("guide scheduled-job", () -> runScheduledJobs(scheduledJob));
+        checks.add("guide caching", () -> runWithAndWithoutTheCluster(caching));
         checks.add("guide testing", this::runTests);
         return checks.tests();
     }
@@ -72,7 +77,7 @@ final class GuidePrograms {
 
     private void compileJava() throws IOException {
         var arguments = new ArrayList<>(List.of("--release=17", "-proc:none", "-Xlint:all,-classfile", "-Werror"));
-        arguments.addAll(List.of("-cp", CLIENT, "-d", directory.toString()));
+        arguments.addAll(List.of("-cp", Adapter.springClassPath(), "-d", directory.toString()));
         try (var sources = Files.newDirectoryStream(directory, "*.java")) {
             sources.forEach(source -> arguments.add(source.toString()));
         }
@@ -84,6 +89,18 @@ final class GuidePrograms {
     private void runToTheEnd(Guide guide) throws Exception {
         for (var file : guide.files()) {
             assertThat(stableLines(execute(file))).as(file).isEqualTo(stableLines(guide.output()));
+        }
+    }
+
+    private void runWithAndWithoutTheCluster(Guide guide) throws Exception {
+        try (var refusing = new Socket()) {
+            refusing.bind(new InetSocketAddress("127.0.0.1", 0));
+            var outage = Map.of("HOLDFAST_URL", "http://127.0.0.1:" + refusing.getLocalPort());
+            for (var file : List.of(SPRING_PROGRAM, "caching.py", "caching.ts")) {
+                assertThat(List.of(execute(file), execute(file, outage, (_, _) -> {})))
+                        .as(file)
+                        .isEqualTo(guide.outputs());
+            }
         }
     }
 
@@ -119,7 +136,7 @@ final class GuidePrograms {
 
     private void runUntilShownOutput(Guide guide, String file) throws Exception {
         var shown = stableLines(guide.output());
-        var printed = execute(file, (process, output) -> {
+        var printed = execute(file, cluster.environment(), (process, output) -> {
             Eventually.until(
                     TIMEOUT,
                     "the output of " + file,
@@ -132,15 +149,15 @@ final class GuidePrograms {
     }
 
     private String execute(String file) throws Exception {
-        return execute(file, (_, _) -> {});
+        return execute(file, cluster.environment(), (_, _) -> {});
     }
 
     /** Runs a program, asserts that it ends normally, and returns its standard output. */
-    private String execute(String file, BiConsumer<Process, File> whileRunning) throws Exception {
+    private String execute(String file, Map<String, String> environment, BiConsumer<Process, File> whileRunning) throws Exception {
         var output = directory.resolve(file + ".out").toFile();
         var errors = directory.resolve(file + ".err").toFile();
         var builder = new ProcessBuilder(command(file)).directory(directory.toFile());
-        builder.environment().putAll(cluster.environment());
+        builder.environment().putAll(environment);
         builder.environment().put("PYTHONPATH", absolute("clients/python/src"));
         builder.environment().put("HOLDFAST_JAR", absolute("target/holdfast.jar"));
         builder.environment().put("HOLDFAST_JAVA_HOME", directory.toString());
@@ -163,13 +180,18 @@ final class GuidePrograms {
         var name = file.substring(0, file.lastIndexOf('.'));
         return switch (extension(file)) {
             case "java" ->
-                List.of(JAVA, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xlog:disable", "-cp", CLASS_PATH, name);
+                file.equals(SPRING_PROGRAM) ? java(Adapter.springClassPath(), "shop." + name) : java(CLIENT, name);
             case "ts" -> List.of("node", "--test-reporter=tap", name + ".js");
             default ->
                 name.startsWith("test_")
                         ? List.of(PYTHON, "-m", "pytest", "-p", "holdfast_client.pytest_plugin", file)
                         : List.of(PYTHON, "-u", file);
         };
+    }
+
+    private static List<String> java(String libraries, String main) {
+        var path = "." + File.pathSeparator + libraries;
+        return List.of(JAVA, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xlog:disable", "-cp", path, main);
     }
 
     /** Masks the tokens and times, which differ between runs. */

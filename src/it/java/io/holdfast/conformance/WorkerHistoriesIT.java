@@ -7,7 +7,6 @@ import io.holdfast.fixture.Lane;
 import io.holdfast.testing.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,11 +35,7 @@ class WorkerHistoriesIT {
     List<DynamicTest> messagesFailOnlyIfTheirHandlersDo(@TempDir Path directory) throws Exception {
         var adapters = Adapter.selected();
         assumeTrue(Scenario.selects(NAME));
-        var workers = new ArrayList<>(adapters);
-        adapters.stream()
-                .filter(it -> it.name().equals("java"))
-                .map(Adapter::withSpring)
-                .forEach(workers::add);
+        var workers = Adapter.andSpring(adapters);
         var processes = new LinkedHashMap<String, AdapterProcess>();
         var checks = new ConcurrentChecks();
         // The proxies cause all faults, so one node suffices, at a fraction of the processor time.

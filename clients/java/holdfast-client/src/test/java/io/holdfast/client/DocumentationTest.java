@@ -31,6 +31,7 @@ class DocumentationTest {
                 "docs/guides/from-curator.md",
                 "docs/guides/from-sqs-rabbitmq.md",
                 "docs/reference/spring-transactions.md",
+                "docs/reference/cache-copies.md",
                 "docs/reference/clients.md",
                 "docs/reference/spring.md",
                 "docs/reference/spring-cache.md"
