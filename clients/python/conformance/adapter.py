@@ -25,6 +25,7 @@ client: Any = (hf.Holdfast if BLOCKING else hf.AsyncHoldfast)(
     session_name=OPTIONS["sessionName"],
     session_ttl=OPTIONS["sessionTtl"],
     request_timeout=OPTIONS["requestTimeout"],
+    cache_timeout=OPTIONS.get("cacheTimeout"),
     key_file=OPTIONS.get("keyFile"),
 )
 loop = asyncio.new_event_loop()
@@ -73,10 +74,12 @@ async def task(event: str, cancelled: threading.Event | None = None, **fields: o
                 emit(event="cancelled", task=name)
             await asyncio.wait([finished], timeout=0.1)
         except asyncio.CancelledError:
+            if event == "loading":
+                raise
             emit(event="cancelled", task=name)
     if error := finished.result().get("throw"):
         raise {"unprocessable": hf.UnprocessableError(), "later": hf.RetryLaterError(3600)}.get(error, LookupError())
-    return finished.result().get("text")
+    return body(finished.result())
 
 
 def body(c: Json) -> object:
@@ -153,6 +156,14 @@ async def watch(c: Json) -> None:
     else:
         async for state in states:
             report(state)
+
+
+async def load(c: Json) -> object:
+    def get(loader: Any) -> Any:
+        return client.cache(c["name"]).get_or_load(c["key"], loader, **pick(c, "ttl", "tags"))
+
+    loader = callback(lambda: task("loading", of=c["id"]))
+    return await call(get, functools.partial(get, loader) if c.get("nested") else loader)
 
 
 def fork(inherited: Any, name: str) -> None:
@@ -251,7 +262,7 @@ async def perform(c: Json) -> Json:
         case "purge":
             await call(client.cache(name).purge, *c["tags"])
         case "load":
-            return {"value": await call(client.cache(name).get_or_load, key, callback(lambda: task("loading")))}
+            return {"value": await load(c)}
         case "fork":
             await (on_main_thread if BLOCKING else asyncio.to_thread)(lambda: fork(target, name))
         case "finish":

@@ -26,6 +26,7 @@ interface Call
   attributes?: Record<string, string>;
   shared?: boolean;
   ifAbsent?: boolean;
+  nested?: boolean;
 }
 
 const millis = (seconds?: number) => seconds && seconds * 1000;
@@ -37,6 +38,7 @@ const client = new hf.Holdfast({
   ...options,
   sessionTtl: millis(options.sessionTtl),
   requestTimeout: millis(options.requestTimeout),
+  cacheTimeout: millis(options.cacheTimeout),
 });
 const handles = new Map<string | undefined, unknown>();
 const journals = new Map<string, object[]>();
@@ -44,14 +46,14 @@ const calls = new Map<string, AbortController>();
 const tasks: ((finish: Call) => void)[] = [];
 
 /** Reports a callback and its cancellation, and stays in it until the runner finishes it. */
-async function task(event: string, signal?: AbortSignal, fields?: object): Promise<string | undefined> {
+async function task(event: string, signal?: AbortSignal, fields?: object): Promise<unknown> {
   const task = String(tasks.length);
   signal?.addEventListener("abort", () => emit({ event: "cancelled", task }));
   emit({ event, task, ...fields });
   const finish = await new Promise<Call>((resolve) => tasks.push(resolve));
   if (finish.throw === "unprocessable") throw new hf.UnprocessableError();
   if (finish.throw) throw finish.throw === "later" ? new hf.RetryLaterError("1h") : new Error();
-  return finish.text;
+  return body(finish);
 }
 
 const NATIVE: Record<string, unknown> = { nan: { a: [NaN] }, opaque: { a: [new Set([1])] }, surrogate: "a\ud800" };
@@ -97,6 +99,14 @@ async function watch({ kind, name, prefix }: Call): Promise<void> {
   if (kind === "election") for await (const leader of client.election(name).watch()) report(leader ? [leader] : []);
   if (kind === "group") for await (const members of client.group(name).watch()) report(members);
   if (kind === "cache") for await (const entries of client.cache(name).watch(prefix)) report(entries.values());
+}
+
+function load({ id, name, key, ttl, tags, nested }: Call, signal: AbortSignal): Promise<unknown> {
+  const get = (loader: () => unknown) => client.cache(name).getOrLoad(key, loader, { ttl: millis(ttl), tags, signal });
+  const aborted = once(signal, "abort");
+  const loader = () =>
+    Promise.race([task("loading", undefined, { of: id }), aborted.then(() => signal.throwIfAborted())]);
+  return get(nested ? () => get(loader) : loader);
 }
 
 function operations(c: Call, signal: AbortSignal): Record<string, () => unknown> {
@@ -170,7 +180,7 @@ function operations(c: Call, signal: AbortSignal): Record<string, () => unknown>
     delete: async () => ({ done: await client.cache(name).delete(key, { ifVersion }) }),
     increment: async () => ({ value: await client.cache(name).increment(key, BigInt(c.by)) }),
     purge: () => client.cache(name).purge(...(tags ?? [])),
-    load: async () => ({ value: await client.cache(name).getOrLoad(key, () => task("loading")) }),
+    load: async () => ({ value: await load(c, signal) }),
     finish: () => tasks[Number(c.task)]?.(c),
     cancel: () => calls.get(c.of)?.abort(),
     close: () => (c.of ? target<hf.Worker>(c.of) : client).close(millis(c.timeout ?? 60)),

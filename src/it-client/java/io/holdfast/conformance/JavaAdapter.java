@@ -22,7 +22,6 @@ import io.holdfast.client.MessageStatus;
 import io.holdfast.client.Permits;
 import io.holdfast.client.Prefetcher;
 import io.holdfast.client.ReceivedMessage;
-import io.holdfast.client.SharedCache;
 import io.holdfast.client.Watch;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -65,6 +64,7 @@ public final class JavaAdapter {
 
     private final Holdfast client;
     private final JobWorkers jobWorkers;
+    private final CacheCalls caches;
     private final Map<String, Queue<Map<String, ?>>> journals = new ConcurrentHashMap<>();
     private final Map<String, AutoCloseable> handles = new ConcurrentHashMap<>();
     private final Map<String, Worker> workers = new ConcurrentHashMap<>();
@@ -75,6 +75,15 @@ public final class JavaAdapter {
     /** Starts a worker of a history. Closing the result stops it, and closes the client. */
     interface JobWorkers {
         AutoCloseable start(Holdfast client, Call call, SleepingJobs jobs);
+    }
+
+    /** The calls of the load table, which the starter also implements. */
+    interface CacheCalls {
+
+        /** @param loader returns the call that has finished it */
+        Map<String, ?> load(Call call, Callable<Call> loader) throws Exception;
+
+        boolean set(Call call);
     }
 
     record Call(Map<?, ?> fields) {
@@ -122,7 +131,7 @@ public final class JavaAdapter {
         }
     }
 
-    private JavaAdapter(Call options, JobWorkers jobWorkers) throws Exception {
+    private JavaAdapter(Call options, JobWorkers jobWorkers, Function<Holdfast, CacheCalls> cacheCalls) throws Exception {
         this.jobWorkers = jobWorkers;
         var builder = Holdfast.builder()
                 .nodes(System.getenv("HOLDFAST_URL").split(","))
@@ -130,6 +139,9 @@ public final class JavaAdapter {
                 .sessionName(options.text("sessionName"))
                 .sessionTtl(options.time("sessionTtl"))
                 .requestLimit(options.time("requestTimeout"));
+        if (options.has("cacheTimeout")) {
+            builder.cacheRequestLimit(options.time("cacheTimeout"));
+        }
         if (options.has("keyFile")) {
             builder.keyFile(Path.of(options.text("keyFile")));
         }
@@ -137,14 +149,15 @@ public final class JavaAdapter {
             builder.tls(trusting(Path.of(System.getenv("HOLDFAST_CA"))));
         }
         client = builder.build();
+        caches = cacheCalls.apply(client);
     }
 
     public static void main(String[] arguments) throws Exception {
-        serve(arguments[0], JavaAdapter::startJobLoops);
+        serve(arguments[0], JavaAdapter::startJobLoops, ClientCaches::new);
     }
 
-    static void serve(String options, JobWorkers jobWorkers) throws Exception {
-        var adapter = new JavaAdapter(Call.parse(options), jobWorkers);
+    static void serve(String options, JobWorkers jobWorkers, Function<Holdfast, CacheCalls> caches) throws Exception {
+        var adapter = new JavaAdapter(Call.parse(options), jobWorkers, caches);
         emit(Map.of("event", "ready"));
         new BufferedReader(new InputStreamReader(System.in, UTF_8))
                 .lines()
@@ -233,13 +246,10 @@ public final class JavaAdapter {
                 var entry = client.cache(name).get(key).orElse(null);
                 yield entry == null ? Map.of() : merged(shown(entry.value()), Map.of("version", "" + entry.version()));
             }
-            case "set" -> Map.of("done", set(client.cache(name), key, c));
+            case "set" -> Map.of("done", caches.set(c));
             case "delete" -> Map.of("done", client.cache(name).delete(key, c.number("ifVersion", 0)));
             case "increment" -> Map.of("value", "" + client.cache(name).increment(key, c.number("by", 0)));
-            case "load" -> {
-                var value = client.cache(name).get(key, EntryOptions.defaults(), this::load);
-                yield value == null ? Map.of() : shown(value);
-            }
+            case "load" -> caches.load(c, () -> load(c));
             default -> {
                 performWithoutResult(c, name, handles.get(c.text("of")));
                 yield Map.of();
@@ -448,20 +458,43 @@ public final class JavaAdapter {
         return task("message", merged(fields, shown(message.body()))).text("throw");
     }
 
-    private static boolean set(SharedCache cache, String key, Call c) {
-        var options = EntryOptions.defaults().tags(c.tags());
-        if (c.has("ifVersion")) {
-            return cache.replace(key, c.number("ifVersion", 0), c.body(), options);
+    private record ClientCaches(Holdfast client) implements CacheCalls {
+
+        @Override
+        public Map<String, ?> load(Call c, Callable<Call> loader) throws Exception {
+            Callable<Content> inner = () -> {
+                var finish = loader.call();
+                return finish.has("text") || finish.has("native") ? finish.body() : null;
+            };
+            var value = get(c, c.has("nested") ? () -> get(c, inner) : inner);
+            return value == null ? Map.of() : shown(value);
         }
-        return c.has("ifAbsent") ? cache.putIfAbsent(key, c.body(), options) : cache.put(key, c.body(), options) > 0;
+
+        private Content get(Call c, Callable<Content> loader) throws Exception {
+            var options = EntryOptions.defaults().tags(c.tags());
+            return client.cache(c.text("name"))
+                    .get(c.text("key"), c.has("ttl") ? options.ttl(c.time("ttl")) : options, loader);
+        }
+
+        @Override
+        public boolean set(Call c) {
+            var cache = client.cache(c.text("name"));
+            var key = c.text("key");
+            var options = EntryOptions.defaults().tags(c.tags());
+            if (c.has("ifVersion")) {
+                return cache.replace(key, c.number("ifVersion", 0), c.body(), options);
+            }
+            return c.has("ifAbsent") ? cache.putIfAbsent(key, c.body(), options) : cache.put(key, c.body(), options) > 0;
+        }
     }
 
-    private Content load() throws IOException {
-        var finish = task("loading", Map.of());
-        if (finish.has("throw")) {
+    private Call load(Call c) throws IOException, InterruptedException, ExecutionException {
+        var finished = new CompletableFuture<Call>();
+        announce("loading", Map.of("of", c.text("id")), finished);
+        if (finished.get().has("throw")) {
             throw new IOException();
         }
-        return finish.has("text") ? finish.body() : null;
+        return finished.get();
     }
 
     private static Map<String, ?> shown(Content content) {
@@ -471,15 +504,20 @@ public final class JavaAdapter {
 
     /** Reports a callback and its cancellation, and stays in it until the runner finishes it. */
     private Call task(String event, Map<String, ?> fields) {
-        var task = Integer.toString(taskIds.incrementAndGet());
         var finished = new CompletableFuture<Call>();
-        tasks.put(task, finished);
-        emit(merged(fields, Map.of("event", event, "task", task)));
+        var task = announce(event, fields, finished);
         try {
             return finished.get();
         } catch (InterruptedException | ExecutionException e) {
             emit(Map.of("event", "cancelled", "task", task));
             return finished.join();
         }
+    }
+
+    private String announce(String event, Map<String, ?> fields, CompletableFuture<Call> finished) {
+        var task = Integer.toString(taskIds.incrementAndGet());
+        tasks.put(task, finished);
+        emit(merged(fields, Map.of("event", event, "task", task)));
+        return task;
     }
 }

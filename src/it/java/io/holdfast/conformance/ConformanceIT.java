@@ -137,8 +137,17 @@ class ConformanceIT {
         return new GuidePrograms(cluster).run();
     }
 
-    @Test
+    @TestFactory
     @Order(4)
+    List<DynamicTest> loadsEndWithoutLongWaitsStampedesOrReplacedValues() throws Exception {
+        assumeTrue(Scenario.selects(LoadTable.NAME));
+        try (var table = new LoadTable(cluster)) {
+            return table.run(Adapter.andSpring(adapters));
+        }
+    }
+
+    @Test
+    @Order(5)
     void clientsShareALockAndAQueueUnderLeaderKillsAndPauses() throws Exception {
         assumeTrue(Scenario.selects("mixed") && adapters.size() > 1);
         new MixedLanguageLoad(cluster).run(adapters);
