@@ -131,7 +131,8 @@ public final class JavaAdapter {
         }
     }
 
-    private JavaAdapter(Call options, JobWorkers jobWorkers, Function<Holdfast, CacheCalls> cacheCalls) throws Exception {
+    private JavaAdapter(Call options, JobWorkers jobWorkers, Function<Holdfast, CacheCalls> cacheCalls)
+            throws Exception {
         this.jobWorkers = jobWorkers;
         var builder = Holdfast.builder()
                 .nodes(System.getenv("HOLDFAST_URL").split(","))
@@ -484,7 +485,9 @@ public final class JavaAdapter {
             if (c.has("ifVersion")) {
                 return cache.replace(key, c.number("ifVersion", 0), c.body(), options);
             }
-            return c.has("ifAbsent") ? cache.putIfAbsent(key, c.body(), options) : cache.put(key, c.body(), options) > 0;
+            return c.has("ifAbsent")
+                    ? cache.putIfAbsent(key, c.body(), options)
+                    : cache.put(key, c.body(), options) > 0;
         }
     }
 

@@ -153,7 +153,8 @@ final class GuidePrograms {
     }
 
     /** Runs a program, asserts that it ends normally, and returns its standard output. */
-    private String execute(String file, Map<String, String> environment, BiConsumer<Process, File> whileRunning) throws Exception {
+    private String execute(String file, Map<String, String> environment, BiConsumer<Process, File> whileRunning)
+            throws Exception {
         var output = directory.resolve(file + ".out").toFile();
         var errors = directory.resolve(file + ".err").toFile();
         var builder = new ProcessBuilder(command(file)).directory(directory.toFile());

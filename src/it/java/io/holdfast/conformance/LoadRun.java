@@ -128,7 +128,9 @@ final class LoadRun {
         if (ending.succeedsAtOnce() || ending.failsOnce()) {
             assertThat(loads).as("loads").isLessThanOrEqualTo(loadsMax());
         }
-        new SpeedBound("the longest delay in " + clients.adapter().name() + " " + new LoadCell(ending, meanwhile), PROMPTLY)
+        new SpeedBound(
+                        "the longest delay in " + clients.adapter().name() + " " + new LoadCell(ending, meanwhile),
+                        PROMPTLY)
                 .check(longestDelay);
     }
 
@@ -149,7 +151,9 @@ final class LoadRun {
             if (first.task != null) {
                 return first;
             }
-            assertThat(end - System.nanoTime()).as("the time left after the result %s", first).isPositive();
+            assertThat(end - System.nanoTime())
+                    .as("the time left after the result %s", first)
+                    .isPositive();
             callers.clear();
         }
     }
@@ -183,10 +187,14 @@ final class LoadRun {
                 awaitPromptly(
                         "a load by every caller",
                         Duration.ZERO,
-                        () -> waiting() == 0 || (concurrentLoadsMax > 2 && Instant.now().isAfter(late)));
+                        () -> waiting() == 0
+                                || (concurrentLoadsMax > 2 && Instant.now().isAfter(late)));
             }
             finishRunningLoads(first, before);
-            awaitPromptly("the next load or the results", expiry, () -> waiting() == 0 || !loading().isEmpty());
+            awaitPromptly(
+                    "the next load or the results",
+                    expiry,
+                    () -> waiting() == 0 || !loading().isEmpty());
             pause();
         }
     }
@@ -220,7 +228,9 @@ final class LoadRun {
         long end = System.nanoTime() + AdapterProcess.TIMEOUT.toNanos();
         // The first caller could not return its lease.
         while (!isHit(callAndLoad(first.process, LEASE))) {
-            assertThat(end - System.nanoTime()).as("the time left for a hit after the outage").isPositive();
+            assertThat(end - System.nanoTime())
+                    .as("the time left for a hit after the outage")
+                    .isPositive();
             Thread.sleep(PAUSE);
         }
     }
@@ -242,7 +252,9 @@ final class LoadRun {
             finish(caller, caller.equals(first), caller.equals(first) ? before : current);
         }
         awaitPromptly(
-                "the results of the loaders", Duration.ZERO, () -> running.stream().allMatch(it -> it.result != null));
+                "the results of the loaders",
+                Duration.ZERO,
+                () -> running.stream().allMatch(it -> it.result != null));
     }
 
     private void finish(Caller caller, boolean isFirst, String value) throws Exception {
@@ -286,7 +298,9 @@ final class LoadRun {
         } else if (ending == Ending.UNREACHABLE && clients.adapter().name().equals("java")) {
             expected.add("unavailable"); // the Java client leaves the fallback to its caller
         }
-        assertThat(caller.result).as("result %d of %s", callers.indexOf(caller), callers).isIn(expected);
+        assertThat(caller.result)
+                .as("result %d of %s", callers.indexOf(caller), callers)
+                .isIn(expected);
     }
 
     private void write(String value) throws IOException, InterruptedException {
@@ -356,6 +370,8 @@ final class LoadRun {
     }
 
     private static String resultOf(JsonNode line) {
-        return line.hasNonNull("value") ? line.get("value").asString().strip() : line.path("error").asString(ABSENT);
+        return line.hasNonNull("value")
+                ? line.get("value").asString().strip()
+                : line.path("error").asString(ABSENT);
     }
 }

@@ -121,7 +121,9 @@ public final class FillLeases implements LeaderResponder, UsageSource {
             return refuse(Reason.FILL_FOREIGN);
         }
         given.computeIfPresent(
-                key, (_, last) -> last.lease().equals(lease) && last.state() == State.LOADING ? last.in(State.WRITTEN) : last);
+                key,
+                (_, last) ->
+                        last.lease().equals(lease) && last.state() == State.LOADING ? last.in(State.WRITTEN) : last);
         return null;
     }
 
@@ -137,7 +139,10 @@ public final class FillLeases implements LeaderResponder, UsageSource {
         }
         long now = nanos.getAsLong();
         failedLoads.record(key, lease.term() == term ? lease.number() : 0, numbers.get(), now);
-        given.computeIfPresent(key, (_, last) -> last.lease().equals(lease) ? last.in(State.RETURNED).until(now) : last);
+        given.computeIfPresent(
+                key,
+                (_, last) ->
+                        last.lease().equals(lease) ? last.in(State.RETURNED).until(now) : last);
         return null;
     }
 

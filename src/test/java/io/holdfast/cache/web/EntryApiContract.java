@@ -281,7 +281,8 @@ abstract class EntryApiContract {
         "40s, 50s, '; value-ttl=0s', '', 50",
         "40s, 50s, '', &ttl=90s, 90"
     })
-    void loadedAbsenceLastsNoLongerThanAValue(String ttl, String negative, String parameters, String query, int seconds) {
+    void loadedAbsenceLastsNoLongerThanAValue(
+            String ttl, String negative, String parameters, String query, int seconds) {
         http.put(cache, "{\"ttl\": \"%s\", \"negativeTtl\": \"%s\"}".formatted(ttl, negative));
         var lease = lease(http.get(alice, "Prefer", "wait=0"));
 
