@@ -66,6 +66,13 @@ def test_task_that_outlives_its_loader_uses_the_cache(stub: StubNode) -> None:
     asyncio.run(main())
 
 
+def test_failed_refresh_returns_the_stale_value_during_an_outage(stub: StubNode) -> None:
+    stale = Reply(b"old", [("Cache-Status", "n1; hit; detail=stale"), ("Fill-Lease", "1.1.1; ttl=10")])
+    stub.respond = lambda seen: problem(503, "no-leader") if "Cache-Control" in seen.headers else stale
+    with Holdfast(stub.url) as client:
+        assert client.cache("c").get_or_load("k", lambda: 1 / 0) == b"old"
+
+
 def test_long_wait_is_logged_once(
     stub: StubNode, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:

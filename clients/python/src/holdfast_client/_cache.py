@@ -88,10 +88,10 @@ _enclosing_loads: ContextVar[tuple[Load, ...]] = ContextVar("holdfast_loads", de
 class FillLease(Load):
     """The exclusive right to load an entry. Closing it unused passes it to the next caller."""
 
-    def __init__(self, context: Context, write: Request, lease: str) -> None:
+    def __init__(self, context: Context, write: Request, lease: str, found: Entry | None) -> None:
         super().__init__(context, write)
         self._header = {"Fill-Lease": lease.partition(";")[0]}
-        self._used = False
+        self._found, self._used = found, False
         ttl = re.search(r"ttl=(\d+)", lease)
         self._renewing = spawn(self._renew(max(int(ttl[1]) if ttl else 0, 1)))
 
@@ -114,11 +114,13 @@ class FillLease(Load):
     async def fall_back(self, failure: Exception) -> Entry | None:
         headers = {"Cache-Control": f"max-stale={_ANY_AGE_SECONDS}"}
         request = Request("GET", self._write.path, headers=headers, timeout=FAREWELL_SECONDS, lane=Lane.FILL)
-        with suppress(HoldfastError):
+        try:
             entry = _entry(self._context, await _send(self._context, request))
-            if entry and entry.stale:
-                log.warning("returning the stale value of %s, because its load failed", request.path, exc_info=failure)
-                return entry
+        except HoldfastError as error:
+            entry = self._found if isinstance(error, OUTAGES) else None
+        if entry and entry.stale:
+            log.warning("returning the stale value of %s, because its load failed", request.path, exc_info=failure)
+            return entry
         return None
 
     @on_private_loop
@@ -237,7 +239,7 @@ class AsyncCache:
             request = Request("GET", write.path, headers=prefer, accept=_MISSES, wait=wait, lane=lane)
             response = await _send(self._context, request)
             if lease := response.headers.get("fill-lease"):
-                return FillLease(self._context, write, lease)
+                return FillLease(self._context, write, lease, _entry(self._context, response))
             if response.status < 300 or response.json()["code"] == "entry-absent":
                 return _entry(self._context, response)
             if monotonic() >= warn_at:
