@@ -298,6 +298,9 @@ final class LoadRun {
         } else if (ending == Ending.UNREACHABLE && clients.adapter().name().equals("java")) {
             expected.add("unavailable"); // the Java client leaves the fallback to its caller
         }
+        if ("thrown".equals(caller.own) && clients.adapter().name().equals("typescript")) {
+            expected.add(current); // this client falls back to any stored value, not only to a stale one
+        }
         assertThat(caller.result)
                 .as("result %d of %s", callers.indexOf(caller), callers)
                 .isIn(expected);
