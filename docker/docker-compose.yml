@@ -7,8 +7,6 @@
 
 x-node: &node
   image: holdfast
-  # n1 builds the image for all nodes: concurrent builds of one tag fail with the containerd image store.
-  pull_policy: never
   restart: unless-stopped
   # Longer than the server needs to transfer leadership and finish requests in progress.
   stop_grace_period: 60s
@@ -48,6 +46,7 @@ x-environment: &environment
 services:
   n1:
     <<: *node
+    # n1 builds the image for all nodes: concurrent builds of one tag fail with the containerd image store.
     build:
       context: ..
     environment:

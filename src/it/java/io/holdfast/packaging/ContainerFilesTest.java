@@ -97,14 +97,13 @@ class ContainerFilesTest {
 
     /** Concurrent builds of one tag fail with the containerd image store. */
     @Test
-    void oneNodeBuildsTheImageAndNonePullsIt() throws IOException {
+    void oneNodeBuildsTheImageAndAnOverriddenOneIsPulled() throws IOException {
         var services = compose().at("services");
 
         assertThat(NODES)
                 .filteredOn(node -> services.at(node + ".build").isThere())
                 .containsExactly("n1");
-        assertThat(NODES)
-                .allMatch(node -> services.at(node + ".pull_policy").text().equals("never"));
+        assertThat(NODES).noneMatch(node -> services.at(node + ".pull_policy").isThere());
     }
 
     @Test
@@ -203,7 +202,6 @@ class ContainerFilesTest {
 
         for (var same : List.of(
                 "image",
-                "pull_policy",
                 "restart",
                 "stop_grace_period",
                 "mem_limit",
