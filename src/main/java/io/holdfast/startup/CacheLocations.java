@@ -2,6 +2,7 @@ package io.holdfast.startup;
 
 import io.holdfast.cluster.NodeDirectory;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 final class CacheLocations {
 
     private static final String DATA_DIR = "holdfast.node.data-dir";
+
+    /** The copy is about as large as the jar, and must not take the space that the data needs. */
+    private static final int FREE_SPACE_FACTOR = 20;
 
     private interface Location {
         Path create() throws IOException;
@@ -32,6 +36,9 @@ final class CacheLocations {
             // Unlike the temporary directory, this one is not cleaned while the node runs.
             locations.add(() -> {
                 NodeDirectory.create(Path.of(data));
+                if (Path.of(data).toFile().getUsableSpace() < FREE_SPACE_FACTOR * Files.size(jar)) {
+                    throw new IOException(data + " has too little free space");
+                }
                 return PrivateDirectory.sharedWithGroupIn(Path.of(data));
             });
         }

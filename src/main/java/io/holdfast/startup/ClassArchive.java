@@ -21,6 +21,9 @@ final class ClassArchive {
     private static final String ARCHIVE = ".jsa";
     private static final String LIST = ".classlist";
 
+    /** An IDE and a terminal often start nodes with different JDKs or options, and each needs its own archive. */
+    private static final int OTHER_ARCHIVES_MAX = 2;
+
     /** Runs a JVM with the options of the nodes, and throws unless it succeeds. */
     interface Jvm {
         void run(List<String> arguments) throws IOException, InterruptedException;
@@ -47,7 +50,7 @@ final class ClassArchive {
         return Files.exists(archive);
     }
 
-    /** Replaces any other archive, unless no node has listed its classes, or another process is writing one. */
+    /** Writes the archive, unless no node has listed its classes, or another process is writing one. */
     void write(Jvm jvm) throws IOException, InterruptedException {
         try (var channel = UnpackedJar.openLockFile(beside("archive.lock"));
                 var lock = channel.tryLock()) {
@@ -60,7 +63,12 @@ final class ClassArchive {
             var complete = loaded.substring(0, loaded.lastIndexOf('\n') + 1);
             var list = Files.writeString(beside("archived" + LIST), complete, StandardCharsets.ISO_8859_1);
             var written = beside("unfinished" + ARCHIVE);
-            delete(ARCHIVE);
+            Files.deleteIfExists(written);
+            // On Windows, files that a running node has open remain.
+            files(ARCHIVE)
+                    .sorted(Comparator.comparingLong(File::lastModified).reversed())
+                    .skip(OTHER_ARCHIVES_MAX)
+                    .forEach(File::delete);
             try {
                 jvm.run(List.of(
                         "-Xshare:dump",
@@ -73,14 +81,9 @@ final class ClassArchive {
                 var _ = written.toFile().setWritable(true);
                 Files.move(written, archive, StandardCopyOption.ATOMIC_MOVE);
             } finally {
-                delete(LIST);
+                files(LIST).forEach(File::delete);
             }
         }
-    }
-
-    /** On Windows, files that a running node has open remain. */
-    private void delete(String suffix) {
-        files(suffix).forEach(File::delete);
     }
 
     private Stream<File> files(String suffix) {

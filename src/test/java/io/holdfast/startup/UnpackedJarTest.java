@@ -9,9 +9,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -86,6 +88,36 @@ class UnpackedJarTest {
 
         try (var copy = CacheLocations.unpack(build("one"), arguments, Map.of("XDG_CACHE_HOME", "\0"))) {
             assertThat(copy.jar()).startsWith(data);
+        }
+    }
+
+    @Test
+    void dataDirectoryWithLittleFreeSpaceGetsNoCopy() throws IOException {
+        var sparse = work.resolve("large.jar");
+        try (var file = new RandomAccessFile(sparse.toFile(), "rw")) {
+            file.setLength(work.toFile().getUsableSpace() / 10);
+        }
+        var arguments = List.of("--holdfast.node.data-dir=" + work.resolve("data"));
+
+        assertThatIOException()
+                .isThrownBy(() -> CacheLocations.unpack(sparse, arguments, Map.of("XDG_CACHE_HOME", "\0")))
+                .withMessageContaining("too little free space");
+        assertThat(work.resolve("data")).isEmptyDirectory();
+    }
+
+    @Test
+    void threeMostRecentArchivesAreKept() throws Exception {
+        try (var copy = UnpackedJar.open(build("one"), work)) {
+            var archives = new ArrayList<ClassArchive>();
+            for (int heap = 1; heap <= 4; heap++) {
+                var archive = new ClassArchive(copy, List.of("-Xmx" + heap + "g"));
+                Files.writeString(pathIn(archive.jvmOption().replace("%p", "1")), "A\n");
+                archive.write(arguments -> Files.copy(pathIn(arguments.get(2)), pathIn(arguments.get(3))));
+                Files.setLastModifiedTime(pathIn(archive.jvmOption()), FileTime.fromMillis(heap * 1_000L));
+                archives.add(archive);
+            }
+
+            assertThat(archives).map(ClassArchive::exists).containsExactly(false, true, true, true);
         }
     }
 
