@@ -159,7 +159,7 @@ abstract class CachedResultsContract {
         var gate = new CompletableFuture<String>();
         var source = Mono.fromFuture(gate).doOnSubscribe(subscription -> loads.incrementAndGet());
         var results = Flux.range(0, 100)
-                .flatMap(i -> methods.mono("a", source))
+                .flatMap(i -> methods.mono("shared", source))
                 .collectList()
                 .toFuture();
         assertThat(methods.mono("b", Mono.just("unblocked")).block(TIMEOUT)).isEqualTo("unblocked");
