@@ -25,11 +25,6 @@ final class QueueWorker implements Runnable {
 
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-    /** The delay of a stopped listener's message grows by this factor, so that it does not use up {@code attemptsMax}. */
-    private static final double DELAY_GROWTH = 1.2;
-
-    private static final Duration DELAY_MAX = Duration.ofDays(1);
-
     /** How often a worker that waits for another listener checks whether either has been started or stopped. */
     private static final long RECHECK_MILLIS = 100;
 
@@ -43,6 +38,7 @@ final class QueueWorker implements Runnable {
 
     private final ListenerEndpoint endpoint;
     private final ScheduleRouter router;
+    private final DeferredMessages deferred;
     private final ListenerSource queue;
     private final ObservationRegistry observations;
     private final Runnable stopListener;
@@ -71,12 +67,14 @@ final class QueueWorker implements Runnable {
     QueueWorker(
             ListenerEndpoint endpoint,
             ScheduleRouter router,
+            DeferredMessages deferred,
             ListenerSource queue,
             ObservationRegistry observations,
             int number,
             Runnable stopListener) {
         this.endpoint = endpoint;
         this.router = router;
+        this.deferred = deferred;
         method = endpoint.method();
         this.queue = queue;
         this.observations = observations;
@@ -316,9 +314,7 @@ final class QueueWorker implements Runnable {
             return false;
         }
         if (router.hasListener(message)) {
-            // Without a delay, the message would return to the front of the queue, and hide those behind it.
-            long millis = (long) Math.min(1_000 * Math.pow(DELAY_GROWTH, message.attempt()), DELAY_MAX.toMillis());
-            settle(message, () -> message.release(Duration.ofMillis(millis)));
+            settle(message, () -> deferred.defer(endpoint, message));
             return false;
         }
         // Not a dead letter at once, because another version of the application may have the method.

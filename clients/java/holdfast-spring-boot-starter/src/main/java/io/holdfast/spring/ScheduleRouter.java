@@ -44,7 +44,7 @@ final class ScheduleRouter {
 
     /** Returns a running method for the message, and prefers the receiver. */
     Optional<ListenerEndpoint> route(ListenerEndpoint receiver, ReceivedMessage message) {
-        var candidates = candidates(message);
+        var candidates = candidates(message.attributes());
         return candidates.contains(receiver)
                 ? Optional.of(receiver)
                 : candidates.stream().filter(this::isRunning).findFirst();
@@ -52,7 +52,18 @@ final class ScheduleRouter {
 
     /** Returns whether the message has a listener, even a stopped one. */
     boolean hasListener(ReceivedMessage message) {
-        return !candidates(message).isEmpty();
+        return !candidates(message.attributes()).isEmpty();
+    }
+
+    /** Returns whether a message with the given attributes may run the method. */
+    boolean accepts(ListenerEndpoint endpoint, Map<String, String> attributes) {
+        return candidates(attributes).contains(endpoint);
+    }
+
+    /** Returns whether a listener can receive messages for another one, which can be stopped separately. */
+    boolean isShared() {
+        return endpoints.stream().map(ListenerEndpoint::id).distinct().count() > 1
+                && endpoints.stream().anyMatch(endpoint -> !endpoint.schedules().isEmpty());
     }
 
     boolean isRunning(ListenerEndpoint endpoint) {
@@ -68,8 +79,7 @@ final class ScheduleRouter {
      * Returns the methods that have declared the message's schedule, here or in another instance, or else those without
      * schedules. A sole method also gets other messages, except those that another method has declared.
      */
-    private List<ListenerEndpoint> candidates(ReceivedMessage message) {
-        var attributes = message.attributes();
+    private List<ListenerEndpoint> candidates(Map<String, String> attributes) {
         var owners = ownersOf(ScheduleDeclaration::name, attributes.getOrDefault(ScheduleDeclaration.ATTRIBUTE, ""));
         if (owners.isEmpty()) {
             owners = ownersOf(ScheduleDeclaration::method, attributes.getOrDefault(ScheduleDeclaration.METHOD, ""));
