@@ -273,6 +273,20 @@ abstract class EntryApiContract {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"delete", "purge"})
+    void invalidatedLoadsKeepTheLeaseExclusive(String change) {
+        for (int round = 0; round < 3; round++) {
+            var lease = lease(http.get(alice, "Prefer", "wait=0"));
+            assertThat(http.get(alice, "Prefer", "wait=0").header("Fill-Lease")).isNull();
+            var unused = change.equals("delete") ? http.delete(alice) : http.post(cache + "/tags/people/purge", "");
+
+            assertThat(put(alice, "old", "Fill-Lease", lease, "Cache-Tag", "people")
+                            .code())
+                    .isEqualTo("fill-lease-void");
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "40s, 50s, '', '', 40",
         "0s, 50s, '', '', 50",
