@@ -148,11 +148,11 @@ public final class SharedCache {
      * <p>A loaded value is returned without being cached if the entry was changed or deleted during the load, or if it
      * cannot be stored, for example because it is too large. The latter is logged as a warning, once per cause.
      *
-     * <p>After two loads in a row have stored nothing, the waiting callers all run their loaders. If a loader reads its own
+     * <p>After two loads in a row have failed, the waiting callers all run their loaders. If a loader reads its own
      * key on the same thread, the inner loader runs at once, and only the outer result is stored.
      *
      * @param loader returns the value, or {@code null} if there is none, which is {@linkplain FillLease#fill cached too}
-     * @return the value, or {@code null} if there is none; the stale value if the loader that should refresh it has failed
+     * @return the value, or {@code null} if there is none; the stale value if its refresh has failed and it is still cached
      * @throws InterruptedException if the thread is interrupted while waiting
      * @throws Exception if the loader throws it; the next waiting caller then loads the value
      */
@@ -170,16 +170,26 @@ public final class SharedCache {
         try {
             return load(key, found.lease().get(), options, loader);
         } catch (Exception e) {
-            if (cached == null || isInterrupt(e)) {
+            var stale = cached == null || isInterrupt(e) ? null : readStale(key);
+            if (stale == null) {
                 throw e;
             }
             LOG.log(
                     Level.WARNING,
                     "returning the stale value of " + key + " in " + name + ", because its load failed",
                     e);
-            return cached;
+            return stale;
         } finally {
             parts.loads().remove(load);
+        }
+    }
+
+    /** Reads the entry again, because it may have been changed or deleted during the load. */
+    private Content readStale(String key) {
+        try {
+            return get(key).filter(CacheEntry::isStale).map(CacheEntry::value).orElse(null);
+        } catch (HoldfastException e) {
+            return null; // the caller gets the exception of its loader
         }
     }
 

@@ -4,6 +4,7 @@ import io.holdfast.client.CacheEntry;
 import io.holdfast.client.CacheLookup;
 import io.holdfast.client.Content;
 import io.holdfast.client.FillLease;
+import io.holdfast.client.HoldfastException;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -165,7 +166,7 @@ final class CacheLoads {
 
         private void proceed(CacheLookup lookup) {
             if (lookup.lease().isPresent()) {
-                fill(lookup.lease().get(), lookup.entry().map(CacheEntry::value).orElse(null));
+                fill(lookup.lease().get(), lookup.entry().isPresent());
             } else if (lookup.entry().isPresent() || lookup.isAbsent()) {
                 use(lookup.entry().map(CacheEntry::value).orElse(null));
             } else {
@@ -194,7 +195,7 @@ final class CacheLoads {
             }
         }
 
-        private void fill(FillLease lease, Content stale) {
+        private void fill(FillLease lease, boolean isRefresh) {
             lease.keepAlive();
             var ended = new CompletableFuture<Void>();
             running.put(key.slot(), ended);
@@ -206,16 +207,28 @@ final class CacheLoads {
                 running.remove(key.slot(), ended);
                 ended.complete(null);
             });
-            then(filled.exceptionallyCompose(e -> fallBack(stale, e)), result::complete);
+            then(
+                    isRefresh ? filled.exceptionallyComposeAsync(this::fallBack, executors.requests) : filled,
+                    result::complete);
         }
 
-        private CompletableFuture<Object> fallBack(Content stale, Throwable failure) {
-            var hit = store.format.decode(key, stale, type);
+        private CompletableFuture<Object> fallBack(Throwable failure) {
+            var hit = store.format.decode(key, readStale(), type);
             if (hit == null) {
                 return CompletableFuture.failedFuture(failure);
             }
             store.format.warnOnce("returns a stale value, because its load failed", key, failure);
             return CompletableFuture.completedFuture(hit.get());
+        }
+
+        /** Reads the entry again, because it may have been replaced or evicted during the load. */
+        private Content readStale() {
+            try {
+                var stale = store.getIncludingStale(key).filter(CacheEntry::isStale);
+                return stale.map(CacheEntry::value).orElse(null);
+            } catch (HoldfastException e) {
+                return null; // the caller gets the exception of its loader
+            }
         }
 
         private CompletableFuture<Object> load() {

@@ -147,6 +147,25 @@ class HoldfastCacheTest {
     }
 
     @Test
+    void failedRefreshDoesNotReturnAValueThatWasEvictedMeanwhile() {
+        cache.put("ann", "stale");
+        var stale = server.found().with("Cache-Status", "n1; hit; detail=stale");
+        var failure = new IllegalStateException("the row was deleted");
+
+        for (var later : List.of(Answer.problem(404, "entry-unknown"), Answer.problem(403, "forbidden"))) {
+            Runnable reset = () -> node.on("GET " + ENTRY, call -> stale.with("Fill-Lease", "3.2.f; ttl=10"));
+            Supplier<CompletableFuture<String>> loader = () -> {
+                node.on("GET " + ENTRY, call -> later);
+                throw failure;
+            };
+            reset.run();
+            assertThatThrownBy(() -> cache.get("ann", loader::get)).hasCause(failure);
+            reset.run();
+            assertThatThrownBy(() -> cache.retrieve("ann", loader).join()).hasCause(failure);
+        }
+    }
+
+    @Test
     void unreadableEntryIsReplaced() {
         server.stored.set("{\"@class\":\"com.example.Gone\"}".getBytes());
         assertThat(cache.get("ann")).isNull();
