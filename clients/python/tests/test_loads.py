@@ -14,6 +14,9 @@ def problem(status: int, code: str, *headers: tuple[str, str]) -> Reply:
     return Reply(json.dumps({"code": code}).encode(), list(headers), status)
 
 
+LEASE = problem(404, "entry-unknown", ("Fill-Lease", "1.1.1; ttl=10"))
+
+
 def test_outage_fails_loads_unless_cache_timeout_is_set(stub: StubNode) -> None:
     stub.respond = lambda seen: problem(503, "no-leader") if "caches/down" in seen.line else None
     with Holdfast(stub.url, request_timeout=1) as client, pytest.raises(UnavailableError):
@@ -43,7 +46,7 @@ def test_cache_timeout_must_be_within_the_request_timeout(stub: StubNode, timeou
 
 def test_task_that_outlives_its_loader_uses_the_cache(stub: StubNode) -> None:
     def miss_once(seen: Seen) -> Reply | None:
-        return problem(404, "entry-unknown", ("Fill-Lease", "1.1.1; ttl=10")) if seen is stub.requests[0] else None
+        return LEASE if seen is stub.requests[0] else None
 
     async def main() -> None:
         ended, tasks = asyncio.Event(), []
@@ -64,6 +67,43 @@ def test_task_that_outlives_its_loader_uses_the_cache(stub: StubNode) -> None:
 
     stub.respond = miss_once
     asyncio.run(main())
+
+
+@pytest.mark.parametrize("related", [{"a": "b", "b": "a"}, {"a": "a"}])
+def test_loaders_that_prefetch_each_other_run_twice(stub: StubNode, related: dict[str, str]) -> None:
+    tasks: list[asyncio.Task[object]] = []
+
+    async def get(client: AsyncHoldfast, key: str) -> object:
+        async def load() -> str:
+            if len(tasks) < 10:
+                tasks.append(asyncio.create_task(get(client, related[key])))
+                await asyncio.wait(tasks[-1:])  # the load is still running when the prefetch begins
+            return key
+
+        return await client.cache("c").get_or_load(key, load)
+
+    async def main() -> None:
+        async with AsyncHoldfast(stub.url) as client:
+            await get(client, "a")
+
+    stub.respond = lambda _: LEASE if len(stub.requests) <= len(related) else None
+    asyncio.run(main())
+    assert len(tasks) == 2
+
+
+@pytest.mark.parametrize("keys", ["aa", "aaa", "aba"])
+def test_nested_read_does_not_wait_for_its_own_lease(stub: StubNode, keys: str) -> None:
+    def get(rest: str) -> object:
+        return client.cache("c").get_or_load(rest[0], lambda: get(rest[1:])) if rest else "innermost"
+
+    def lease_each_key_once(seen: Seen) -> Reply | None:
+        if not seen.line.startswith("GET"):
+            return None
+        return LEASE if [each.line for each in stub.requests].count(seen.line) == 1 else problem(404, "entry-unknown")
+
+    stub.respond = lease_each_key_once
+    with Holdfast(stub.url) as client:
+        assert get(keys) == "innermost"
 
 
 def test_failed_refresh_returns_the_stale_value_during_an_outage(stub: StubNode) -> None:

@@ -48,12 +48,13 @@ interface View {
 }
 
 interface Load {
-  /** Undefined once the load has ended. */
+  /** Undefined if the load has no lease, or has ended. */
   context: Context | undefined;
   path: string;
 }
 
 const enclosingLoads = new AsyncLocalStorage<Load[]>();
+let runningLoads = 0;
 
 export class Entry<T = unknown> extends Content<T> {
   readonly #codec: Codec;
@@ -137,24 +138,29 @@ export class Cache<T = unknown> extends Handle {
     const write = this.#write(key, ttl, tags);
     const { context } = this;
     // A nested call would wait for its own lease.
-    const isNested = enclosingLoads.getStore()?.some((each) => each.context === context && each.path === write.path);
-    const reply = isNested
+    const reply = this.#holdsLease(enclosingLoads.getStore()?.at(-1), write.path)
       ? undefined
       : await this.#awaitEntry(write.path, signal).catch((error) => this.#bypassInOutage(error));
     if (!reply) {
-      const value = await load();
+      const value = await runLoader({ context: undefined, path: write.path }, load);
       return (value === undefined ? value : context.config.codec.decode(context.config.codec.encode(value))) as V;
     }
     const lease = reply.header("Fill-Lease");
     return (lease ? await this.#load(write, lease, load, signal) : this.#entryOf(reply)?.value) as V;
   }
 
-  /** Returns an entry, its recorded absence, or the lease to load it. */
-  async #awaitEntry(path: string, signal?: AbortSignal): Promise<Reply> {
+  #holdsLease(load: Load | undefined, path: string): boolean {
+    return load?.context === this.context && load.path === path;
+  }
+
+  /** Returns an entry, its recorded absence, or the lease to load it; undefined if the cache must be bypassed. */
+  async #awaitEntry(path: string, signal?: AbortSignal): Promise<Reply | undefined> {
     let warnAt = now() + LONG_WAIT_MILLIS;
     for (let mode = FIRST_READ; ; mode = FILL_WAIT) {
       const reply = await this.#read(path, mode, signal);
       if (reply.header("Fill-Lease") || reply.code !== "entry-unknown") return reply;
+      // An outer loader may be waiting for this call, or may only have started it in the background.
+      if (mode === FILL_WAIT && enclosingLoads.getStore()?.some((load) => this.#holdsLease(load, path))) return;
       if (now() >= warnAt) {
         warnAt = Infinity;
         this.context.config.warn(`still waiting for another load of ${path}; check that its loader is not blocked`);
@@ -237,10 +243,13 @@ export class Cache<T = unknown> extends Handle {
 
 /** Marks the asynchronous context of the loader. Work that the loader starts inherits it, and can outlive the load. */
 async function runLoader(load: Load, loader: () => unknown): Promise<unknown> {
+  runningLoads++;
   try {
     return await enclosingLoads.run([...(enclosingLoads.getStore() ?? []), load], loader);
   } finally {
     load.context = undefined;
+    // In Node.js 20, an enabled storage slows down every promise of the process.
+    if (--runningLoads === 0) enclosingLoads.disable();
   }
 }
 

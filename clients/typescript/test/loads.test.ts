@@ -1,6 +1,7 @@
 // What the load table of the conformance suite does not cover.
 
 import assert from "node:assert/strict";
+import { AsyncLocalStorage } from "node:async_hooks";
 import { once } from "node:events";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -8,6 +9,7 @@ import { Holdfast, UnavailableError } from "holdfast-client";
 import { Reply, StubNode } from "./stub-node.js";
 
 const problem = (status: number, code: string, headers = {}) => new Reply(JSON.stringify({ code }), headers, status);
+const LEASE = problem(404, "entry-unknown", { "Fill-Lease": "1.1.1; ttl=10" });
 
 test("an outage fails loads by default", async () => {
   await using node = await StubNode.start({ requestTimeout: "1s" });
@@ -47,8 +49,7 @@ test("cacheTimeout must be within requestTimeout", () => {
 
 test("work that outlives its loader uses the cache", async () => {
   await using node = await StubNode.start();
-  const miss = problem(404, "entry-unknown", { "Fill-Lease": "1.1.1; ttl=10" });
-  node.respond = () => (node.requests.length === 1 ? miss : "cached");
+  node.respond = () => (node.requests.length === 1 ? LEASE : "cached");
   const cache = node.client.cache("c");
   const ended = new AbortController();
   let later: Promise<unknown> | undefined;
@@ -58,6 +59,43 @@ test("work that outlives its loader uses the cache", async () => {
   });
   ended.abort();
   assert.equal(await later, "cached");
+});
+
+for (const keys of ["ab", "a"]) {
+  test(`loaders of ${keys} that prefetch each other run twice`, async () => {
+    await using node = await StubNode.start();
+    node.respond = () => (node.requests.length <= keys.length ? LEASE : "cached");
+    let loads = 0;
+    const get = (): Promise<unknown> =>
+      node.client.cache("c").getOrLoad(keys.charAt(loads % keys.length), () => (++loads < 10 ? get() : 1));
+    await get();
+    assert.equal(loads, 2);
+  });
+}
+
+for (const keys of ["aa", "aaa", "aba"]) {
+  test(`nested reads of ${keys} do not wait for their own lease`, async () => {
+    await using node = await StubNode.start();
+    node.respond = ({ line }) => {
+      if (!line.startsWith("GET")) return undefined;
+      return node.seen(new RegExp(line)).length === 1 ? LEASE : problem(404, "entry-unknown");
+    };
+    const get = (rest: string): unknown =>
+      rest ? node.client.cache("c").getOrLoad(rest.charAt(0), () => get(rest.slice(1))) : "innermost";
+    assert.equal(await get(keys), "innermost");
+  });
+}
+
+test("asynchronous contexts are tracked only until the last load ends", async (t) => {
+  await using node = await StubNode.start();
+  node.respond = ({ line }) => (line.startsWith("GET") ? LEASE : undefined);
+  const { mock } = t.mock.method(AsyncLocalStorage.prototype, "disable");
+  const cache = node.client.cache("c");
+  await cache.getOrLoad("a", async () => {
+    await cache.getOrLoad("b", () => 1);
+    assert.equal(mock.callCount(), 0);
+  });
+  assert.equal(mock.callCount(), 1);
 });
 
 test("a lease of zero causes a warning", async () => {

@@ -61,8 +61,8 @@ class Load(Resource):
             self._running = False
             _enclosing_loads.reset(token)
 
-    def encloses(self, context: Context, path: str) -> bool:
-        return self._running and self._context is context and self._write.path == path
+    def holds_lease(self, context: Context, path: str) -> bool:
+        return False
 
     def encode(self, value: object) -> Content | None:
         """Returns a loaded value as other callers will read it."""
@@ -94,6 +94,9 @@ class FillLease(Load):
         self._found, self._used = found, False
         ttl = re.search(r"ttl=(\d+)", lease)
         self._renewing = spawn(self._renew(max(int(ttl[1]) if ttl else 0, 1)))
+
+    def holds_lease(self, context: Context, path: str) -> bool:
+        return self._running and self._context is context and self._write.path == path
 
     async def fill(self, content: Content | None) -> None:
         write = self._write
@@ -221,7 +224,7 @@ class AsyncCache:
     @on_private_loop
     async def _find(self, key: str, ttl: Duration | None, tags: Sequence[str]) -> Entry | Load | None:
         write = self._write(key, ttl, tags)
-        if any(load.encloses(self._context, write.path) for load in _enclosing_loads.get()):
+        if (loads := _enclosing_loads.get()) and loads[-1].holds_lease(self._context, write.path):
             return Load(self._context, write)  # it would wait for its own lease
         try:
             return await self._get_or_lease(write)
@@ -231,7 +234,7 @@ class AsyncCache:
             log.debug("loading %s without the cache: %s", write.path, error)
             return Load(self._context, write)
 
-    async def _get_or_lease(self, write: Request) -> Entry | FillLease | None:
+    async def _get_or_lease(self, write: Request) -> Entry | Load | None:
         wait, lane = 0, Lane.CALL  # only callers that must wait for a load queue behind other such callers
         warn_at = monotonic() + _LONG_WAIT_SECONDS
         while True:
@@ -242,6 +245,9 @@ class AsyncCache:
                 return FillLease(self._context, write, lease, _entry(self._context, response))
             if response.status < 300 or response.json()["code"] == "entry-absent":
                 return _entry(self._context, response)
+            # An outer loader may be waiting for this call, or may only have started it in the background.
+            if wait and any(load.holds_lease(self._context, write.path) for load in _enclosing_loads.get()):
+                return Load(self._context, write)
             if monotonic() >= warn_at:
                 warn_at = math.inf
                 log.warning("still waiting for another load of %s; check that its loader is not blocked", write.path)
