@@ -83,7 +83,7 @@ final class StubNode {
                   old*LauncherCache*) exit 1 ;;
                   *LauncherCache*options)
                     mkdir -p "$8" && printf '%%s\\n' '-XX:DumpLoadedClassList=a b' -jar copy >"$8/options"; exit ;;
-                  *LauncherCache*archive) while sleep 0.1; do :; done ;;
+                  *LauncherCache*archive) while [ -d "$8" ]; do sleep 0.1; done; exit 1 ;;
                 esac
                 exec '%s/bin/java' -Xshare:auto -XX:TieredStopAtLevel=1 "$1" -cp '%s' %s "$@"
                 """.formatted(
