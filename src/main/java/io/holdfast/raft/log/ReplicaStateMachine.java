@@ -324,6 +324,8 @@ public final class ReplicaStateMachine extends BaseStateMachine {
                     ? batch.entry()
                     : codec.decode(logged.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
             entryOutcome = state.apply(logged.getIndex(), entry);
+        } catch (UncheckedIOException e) {
+            throw e; // the disk has failed, not the entry
         } catch (RuntimeException | StackOverflowError e) {
             LOG.error("log entry {} of {} throws {}; {}", logged.getIndex(), groupName, e.toString(), REMEDY);
             throw e;
