@@ -150,7 +150,9 @@ class RollingUpgradeIT {
                 "the nodes of both versions to contribute to the diagnosis",
                 () -> diagnosis.awaitReportWith(UPGRADE_UNFINISHED, "cluster").missing(),
                 List::isEmpty);
-        old.forEach(node -> assertThat(cluster.logs(node).lines()).noneMatch(line -> line.contains(" ERROR ")));
+        // Release 0.1.0-M7 can lose an election thread by itself: see docs/internals/ratis.md.
+        old.forEach(node -> assertThat(cluster.logs(node).lines())
+                .noneMatch(line -> line.contains(" ERROR ") && !line.contains(" ERROR LeaderElection ")));
     }
 
     /** The rules for these requests depend on the feature level, and their results pass between the versions. */
