@@ -47,11 +47,12 @@ public record DiagnosisReport(JsonNode json) {
             return code().equals(code.word());
         }
 
-        /** Whether this is neither a note, nor true of the disk on which the tests run. */
+        /** Whether this is neither a note, nor true of the machine on which the tests run. */
         public boolean isProblem() {
             var disk = new File(".");
             boolean isDiskLow = disk.getUsableSpace() < disk.getTotalSpace() * LOW_DISK_SHARE;
             return !severity().equals("note")
+                    && !is(FindingCode.CPU_LOW)
                     && !(isDiskLow && (is(FindingCode.DISK_LOW) || is(FindingCode.DISK_FULL)));
         }
 

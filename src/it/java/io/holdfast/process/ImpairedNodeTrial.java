@@ -72,7 +72,7 @@ class ImpairedNodeTrial extends ImpairedNodeContract {
         WallClocks.writeOffset(cluster, node, offset);
     }
 
-    /** After a handover, a node declines to lead until it restarts, or for a minute or more. */
+    /** A restart shortens the probation that follows an impairment. */
     @AfterEach
     void reset() throws InterruptedException {
         firewall.unblockAll();
@@ -161,7 +161,7 @@ class ImpairedNodeTrial extends ImpairedNodeContract {
     }
 
     @Test
-    void throttledLeaderIsReplaced() throws Exception {
+    void throttledLeaderIsReported() throws Exception {
         var throttle = new ProcessBuilder(
                         "sh",
                         "-c",
@@ -169,7 +169,9 @@ class ImpairedNodeTrial extends ImpairedNodeContract {
                         Long.toString(cluster.pid(leader)))
                 .start();
         try {
-            assertIsAvoided(leader, NODE_IMPAIRED, "responds slowly");
+            awaitUnderTraffic(
+                    follower,
+                    report -> report.find(FindingCode.CPU_LOW, "node " + leader).isPresent());
         } finally {
             throttle.destroy();
             throttle.waitFor();

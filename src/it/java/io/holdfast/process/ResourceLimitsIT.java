@@ -1,10 +1,12 @@
 package io.holdfast.process;
 
+import static io.holdfast.diagnosis.FindingCode.CPU_LOW;
 import static io.holdfast.diagnosis.FindingCode.NODE_DOWN;
 import static io.holdfast.diagnosis.FindingCode.NODE_IMPAIRED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.diagnosis.DiagnosisProbe;
+import io.holdfast.diagnosis.FindingScenario;
 import io.holdfast.fixture.Lane;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
@@ -29,7 +31,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A node that alone lacks threads or CPU time is replaced. A limit that all nodes share neither stops nor replaces any. */
+/** A node that alone lacks threads is replaced. A limit that all nodes share neither stops nor replaces any. */
 @Timeout(400)
 @Tag(Lane.SIGNALS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -96,7 +98,8 @@ class ResourceLimitsIT {
 
     @Test
     @Order(2)
-    void saturatedLeaderIsReplacedOnlyOnceTheOthersGetMoreCpuTime() throws InterruptedException {
+    @FindingScenario(CPU_LOW)
+    void saturatedLeaderWithLittleCpuTimeIsReportedButNotImpaired() {
         var leader = cluster.awaitLeader();
         var others = cluster.namesWithout(leader);
         var isLoaded = new AtomicBoolean(true);
@@ -111,15 +114,11 @@ class ResourceLimitsIT {
                         }
                     });
                 }
-                Thread.sleep(Duration.ofSeconds(25));
+                new DiagnosisProbe(http, others.getFirst()).awaitFinding(CPU_LOW, "node " + leader);
+
                 assertThat(cluster.names())
                         .allSatisfy(node ->
                                 assertThat(cluster.logs(node)).doesNotContainPattern("IMPAIRED cause=(?!THREADS)"));
-
-                others.forEach(node -> limits.limitCpu(node, 100));
-
-                awaitCause(others.getFirst(), leader, "CPU");
-                cluster.awaitLeaderOtherThan(leader);
             } finally {
                 isLoaded.set(false);
             }

@@ -20,15 +20,12 @@ public record Symptom(Cause cause, String detail) {
         STALLED_DISK,
         SLOW_DISK,
         SLOW_RESPONSES,
-        THREADS;
+        THREADS,
+        REQUESTS;
 
+        /** Whether the node is late rather than broken. That fluctuates, and may follow the leadership to another node. */
         public boolean isSlowness() {
-            return this == SLOW_DISK || this == SLOW_RESPONSES;
-        }
-
-        /** Whether load alone can cause this, so that it may follow the leadership to another node. */
-        public boolean mayFollowLoad() {
-            return isSlowness() || this == HTTP_BLOCKED;
+            return this == SLOW_DISK || this == SLOW_RESPONSES || this == HTTP_TIMEOUT || this == HTTP_BLOCKED;
         }
     }
 }

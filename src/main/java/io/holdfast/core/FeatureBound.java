@@ -62,8 +62,11 @@ public interface FeatureBound {
     /** The level whose nodes probe each other, and report the results in their greetings. */
     int SERVICE_REPORTS = 9;
 
+    /** The level whose nodes report which kinds of requests they serve. */
+    int REQUEST_REPORTS = 10;
+
     /** The highest feature level that this version supports. */
-    int CURRENT = SERVICE_REPORTS;
+    int CURRENT = REQUEST_REPORTS;
 
     /** The feature level required to read this value. */
     int featureLevel();

@@ -164,12 +164,12 @@ record PeerRequestDispatcher(
     }
 
     /**
-     * Whether this node would accept leadership: not while it is stopping, being removed or lagging, nor shortly after
-     * an impairment.
+     * Whether this node would accept leadership: not while it is stopping, being removed or lagging, nor while it is
+     * impaired or on probation.
      */
     private PeerResponse readinessToLead(LocalGroup group) {
-        if (handover.withholdsConsent() || nodeRegistry.isLeaving(self())) {
-            return new PeerResponse.Declined("this node is stopping, or was impaired recently");
+        if (handover.declinesLeadership() || nodeRegistry.isLeaving(self())) {
+            return new PeerResponse.Declined("this node is stopping, impaired or on probation");
         }
         return RaftGroupStatuses.of(group, setup.members()).ready()
                 ? new PeerResponse.ReadyToLead()

@@ -13,6 +13,7 @@ import io.holdfast.cluster.NodeRegions;
 import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.NodeSurvey;
 import io.holdfast.cluster.ReplicaVerification;
+import io.holdfast.cluster.RequestOutcomes;
 import io.holdfast.cluster.ShutdownPhases;
 import io.holdfast.concurrent.CarrierWatchdog;
 import io.holdfast.concurrent.PeriodicScheduler;
@@ -25,6 +26,7 @@ import io.holdfast.diagnosis.FindingSource;
 import io.holdfast.raft.config.ClusterProperties;
 import io.holdfast.raft.config.ConsensusProperties;
 import io.holdfast.raft.config.GroupProperties;
+import io.holdfast.raft.config.HealthProperties;
 import io.holdfast.raft.config.MemoryProperties;
 import io.holdfast.raft.config.NodeProperties;
 import io.holdfast.raft.config.VerifyProperties;
@@ -61,7 +63,8 @@ import org.springframework.core.env.Environment;
     ConsensusProperties.class,
     GroupProperties.class,
     VerifyProperties.class,
-    MemoryProperties.class
+    MemoryProperties.class,
+    HealthProperties.class
 })
 class RaftBeans {
 
@@ -258,7 +261,9 @@ class RaftBeans {
             ObjectProvider<ServerProperties> server,
             Environment environment,
             ObjectProvider<NodeProbe> peers,
-            ObjectProvider<AuditStatus> audit) {
+            ObjectProvider<AuditStatus> audit,
+            ObjectProvider<RequestOutcomes> outcomes,
+            HealthProperties health) {
         var probe = new HttpProbe();
         Runnable start = () -> {
             int port = environment.getProperty("local.server.port", Integer.class, -1);
@@ -266,11 +271,14 @@ class RaftBeans {
                 probe.open(server.getObject().getAddress(), port);
                 raftNode.services
                         .health()
-                        .start(new NodeHealth.Sensors(
-                                probe::isWaiting,
-                                peers.getObject(),
-                                audit.getObject(),
-                                raftNode.storage.shared().syncs()));
+                        .start(
+                                new NodeHealth.Sensors(
+                                        probe::isWaiting,
+                                        peers.getObject(),
+                                        audit.getObject(),
+                                        raftNode.storage.shared().syncs(),
+                                        outcomes.getObject()),
+                                health.onImpairment());
             }
         };
         return new LifecycleStep(ShutdownPhases.LEAD, start, () -> {

@@ -32,6 +32,7 @@ import io.holdfast.raft.storage.SharedStorage;
 import io.holdfast.raft.storage.SnapshotTrigger;
 import io.holdfast.raft.verify.ReplicaVerifier;
 import io.holdfast.store.Identity;
+import java.nio.file.Files;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -272,7 +273,7 @@ final class RaftNode {
         this.setup = setup;
         storage = Storage.of(setup, options);
         local = new LocalNode(storage.identity());
-        handover = new HandoverPolicy(setup.members().self().node());
+        handover = new HandoverPolicy(Files.exists(storage.data().raft()));
         peers = PeerNetwork.of(setup, local, threads);
         bootstrap = new ClusterBootstrap(setup, peers.clients());
         membership = ClusterMembership.of(setup, local, peers, handover::declinesLeadership, threads);

@@ -1,6 +1,7 @@
 package io.holdfast.security;
 
 import com.nimbusds.jwt.SignedJWT;
+import io.holdfast.cluster.RequestOutcomes;
 import io.holdfast.web.Caller;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
@@ -32,12 +33,14 @@ final class JwtAuthenticator implements TokenAuthenticator {
 
     private final Map<String, TrustedIssuer> byUri;
     private final @Nullable TrustedIssuer unnamed;
+    private final RequestOutcomes outcomes;
     private final AtomicLong warnedNanos = new AtomicLong(System.nanoTime() - WARN_NANOS - 1);
 
     /** @param unnamed verifies the tokens that name none of the other issuers */
-    JwtAuthenticator(Map<String, TrustedIssuer> byUri, @Nullable TrustedIssuer unnamed) {
+    JwtAuthenticator(Map<String, TrustedIssuer> byUri, @Nullable TrustedIssuer unnamed, RequestOutcomes outcomes) {
         this.byUri = Map.copyOf(byUri);
         this.unnamed = unnamed;
+        this.outcomes = outcomes;
     }
 
     /** @throws BadCredentialsException with the reason, if the issuer is unknown or the claims are not acceptable */
@@ -46,9 +49,14 @@ final class JwtAuthenticator implements TokenAuthenticator {
         if (token.chars().filter(c -> c == '.').count() != 2) {
             return null;
         }
+        var issuer = issuerOf(token);
+        if (issuer == null) {
+            return null;
+        }
         try {
-            var issuer = issuerOf(token);
-            return issuer == null ? null : issuer.caller(token, address);
+            var caller = issuer.caller(token, address);
+            outcomes.served(issuer.principalPrefix());
+            return caller;
         } catch (JwtValidationException e) {
             throw new BadCredentialsException(
                     e.getErrors().stream()
@@ -62,6 +70,7 @@ final class JwtAuthenticator implements TokenAuthenticator {
         } catch (JwtException e) {
             // The token may be valid: it cannot be verified without the issuer's keys.
             warn(e);
+            outcomes.failed(issuer.principalPrefix(), "it cannot get the signing keys of an issuer of tokens");
             throw new ProblemException(Problem.of(
                             ISSUER_UNREACHABLE,
                             "this node cannot get the issuer's signing keys, so it cannot verify tokens; try again")

@@ -5,6 +5,7 @@ import io.holdfast.cluster.NodeDirectory;
 import io.holdfast.cluster.NodeFigures;
 import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.NodeSurvey;
+import io.holdfast.cluster.RequestOutcomes;
 import io.holdfast.cluster.SettingErrors;
 import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.concurrent.PeriodicTask;
@@ -98,7 +99,8 @@ class SecurityConfiguration {
             IssuerProperties properties,
             TokenDecoders decoders,
             OAuth2ResourceServerProperties unnamed,
-            ObjectProvider<JwtDecoder> fixedKeyDecoder) {
+            ObjectProvider<JwtDecoder> fixedKeyDecoder,
+            RequestOutcomes outcomes) {
         IssuerProperties.checkNames(environment);
         var remote = decoders.unnamed(unnamed.getJwt());
         var decoder = remote == null ? fixedKeyDecoder.getIfAvailable() : remote;
@@ -106,7 +108,9 @@ class SecurityConfiguration {
             return null;
         }
         return new JwtAuthenticator(
-                TrustedIssuer.named(properties, decoders), decoder == null ? null : TrustedIssuer.unnamed(decoder));
+                TrustedIssuer.named(properties, decoders),
+                decoder == null ? null : TrustedIssuer.unnamed(decoder),
+                outcomes);
     }
 
     @Bean

@@ -9,6 +9,7 @@ import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.RSASSASigner;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import io.holdfast.cluster.RequestOutcomes;
 import io.holdfast.core.Access;
 import io.holdfast.core.AccessRole;
 import io.holdfast.core.AccessRule;
@@ -36,6 +37,7 @@ class JwtAuthenticatorTest {
     private static final KeyPair ISSUER = keys();
     private static final KeyPair STRANGER = keys();
 
+    private final RequestOutcomes outcomes = new RequestOutcomes();
     private final JwtAuthenticator callers = trusting(
             NimbusJwtDecoder.withPublicKey((RSAPublicKey) ISSUER.getPublic()).build());
 
@@ -92,6 +94,17 @@ class JwtAuthenticatorTest {
         });
 
         assertThatThrownBy(() -> lost.of("a.b.c", "127.0.0.1")).isInstanceOf(ProblemException.class);
+        assertThat(outcomes.take().failed()).containsOnlyKeys("jwt:");
+    }
+
+    @Test
+    void onlyValidTokensAreEvidenceAboutThisNode() {
+        assertThat(of(token(STRANGER, claims()))).isNull();
+        assertRejected(claims(), "roles has none of");
+        assertThat(outcomes.take()).isEqualTo(new RequestOutcomes.Round(List.of(), Map.of()));
+
+        of(token(ISSUER, claims().claim("roles", "admin")));
+        assertThat(outcomes.take().served()).containsExactly("jwt:");
     }
 
     @Test
@@ -102,8 +115,8 @@ class JwtAuthenticatorTest {
                 .isEqualTo(Access.ALL);
     }
 
-    private static JwtAuthenticator trusting(JwtDecoder decoder) {
-        return new JwtAuthenticator(Map.of(), TrustedIssuer.unnamed(decoder));
+    private JwtAuthenticator trusting(JwtDecoder decoder) {
+        return new JwtAuthenticator(Map.of(), TrustedIssuer.unnamed(decoder), outcomes);
     }
 
     private void assertRejected(JWTClaimsSet.Builder claims, String reason) {

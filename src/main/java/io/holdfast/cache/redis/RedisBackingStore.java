@@ -3,6 +3,7 @@ package io.holdfast.cache.redis;
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.access.BackingStore;
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.RequestOutcomes;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class RedisBackingStore implements BackingStore, AutoCloseable {
 
     private static final int THREADS = 8;
+    private static final String LOOKUP = "redis-lookup";
 
     /** Counters of the lookups on this node. */
     record Count(AtomicLong found, AtomicLong missing, AtomicLong failed) {}
@@ -31,14 +33,16 @@ final class RedisBackingStore implements BackingStore, AutoCloseable {
 
     private final CoordinationGroup coordinationGroup;
     private final RedisStore store;
+    private final RequestOutcomes outcomes;
     private final ExecutorService threads = Executors.newFixedThreadPool(
             THREADS, Thread.ofPlatform().daemon().name("cache-look-up-", 0).factory());
     private final Count count = new Count(new AtomicLong(), new AtomicLong(), new AtomicLong());
     private volatile @Nullable Failure lastFailure;
 
-    RedisBackingStore(CoordinationGroup coordinationGroup, RedisStore store) {
+    RedisBackingStore(CoordinationGroup coordinationGroup, RedisStore store, RequestOutcomes outcomes) {
         this.coordinationGroup = coordinationGroup;
         this.store = store;
+        this.outcomes = outcomes;
     }
 
     Count count() {
@@ -74,6 +78,7 @@ final class RedisBackingStore implements BackingStore, AutoCloseable {
                 location.group(), key.cache(), location.birth(), location.mark().epoch());
         var stored = ask(() -> store.read(keys, space, location.mark(), key.key()));
         lastFailure = null;
+        outcomes.served(LOOKUP);
         (stored == null ? count.missing() : count.found()).incrementAndGet();
         return stored;
     }
@@ -89,6 +94,7 @@ final class RedisBackingStore implements BackingStore, AutoCloseable {
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RuntimeException cause) {
                 lastFailure = new Failure(WriteBackFailure.of(cause), System.nanoTime());
+                outcomes.failed(LOOKUP, "its lookups of cache entries in Redis fail");
             }
             throw failed(String.valueOf(e.getCause()), e);
         }

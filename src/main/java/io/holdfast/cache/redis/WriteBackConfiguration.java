@@ -8,6 +8,7 @@ import io.holdfast.cache.redis.WriteBackFailure.Kind;
 import io.holdfast.cluster.CircuitBreakers;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.DataGroups;
+import io.holdfast.cluster.RequestOutcomes;
 import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.concurrent.PeriodicWork;
@@ -51,8 +52,9 @@ class WriteBackConfiguration {
     }
 
     @Bean
-    RedisBackingStore cacheBackingStore(CoordinationGroup coordinationGroup, RedisStore store) {
-        return new RedisBackingStore(coordinationGroup, store);
+    RedisBackingStore cacheBackingStore(
+            CoordinationGroup coordinationGroup, RedisStore store, RequestOutcomes outcomes) {
+        return new RedisBackingStore(coordinationGroup, store, outcomes);
     }
 
     @Bean

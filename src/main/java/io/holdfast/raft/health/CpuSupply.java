@@ -1,102 +1,61 @@
 package io.holdfast.raft.health;
 
+import static io.holdfast.raft.health.ServiceMeasurement.CHECK_MILLIS;
+import static io.holdfast.raft.health.ServiceMeasurement.SETTLING_MILLIS;
+
+import io.holdfast.diagnosis.Finding;
+import io.holdfast.diagnosis.FindingCode;
+import io.holdfast.diagnosis.FindingSubject;
 import io.holdfast.raft.peer.ServiceReport.Cpu;
 import io.holdfast.raft.peer.ServiceReport.Load;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
-import java.util.function.IntSupplier;
+import java.util.Optional;
 
-/**
- * Tells a node that has the load from one that is denied CPU time. Both fall behind, so it compares the CPU time that each
- * process gets when it has work. Used by one thread, four times a second.
- */
+/** Detects that this process has more work than CPU time, and measures how much it then gets. Used by one thread. */
 final class CpuSupply {
-
-    /** A longer time between two checks shows that the process was paused or throttled. */
-    private static final long PUNCTUAL_STEP_MILLIS = 350;
-
-    /** A process is repeatedly paused if this many of the last 8 checks were late. */
-    private static final int LATE_CHECKS = 6;
-
-    /** Fewer suffice once it is known to be starved, because clients soon give up the locks of such a leader. */
-    private static final int STARVED_LATE_CHECKS = 2;
 
     /** A node is saturated if it was behind in this many of the last 32 checks. */
     private static final int BEHIND_CHECKS = 8;
 
-    /** With less of a processor, load alone can delay a response beyond any timeout. */
+    /** With less of a processor, load alone can also delay writes to the disk. */
     private static final int AMPLE_PERCENT = 60;
 
-    private static final int STARVED_FACTOR = 3;
-
-    /** The benchmark has one thread, so it cannot show that a node with more than this is starved. */
-    private static final int STARVED_PERCENT_MAX = 30;
+    private int behindChecks;
+    private long saturatedForMillis;
+    private long behindMillis;
+    private long usedMillis;
 
     /**
-     * The time from one check to the next.
-     *
-     * @param cpuMillis the CPU time that the process has used
-     * @param hasBacklog whether threads were waiting for a processor at its end
+     * @param millis the time since the previous check, which is long if the process was paused or throttled
+     * @param cpuMillis the CPU time that the process has used since then
+     * @param hasBacklog whether threads are waiting for a processor
      */
-    record Step(long millis, long cpuMillis, boolean hasBacklog) {}
-
-    private final IntSupplier benchmark;
-    private final Deque<Step> stepsBehind = new ArrayDeque<>();
-    private int behindChecks;
-    private int lateChecks;
-    private boolean isStarved;
-
-    /** @param benchmark see {@link CpuBenchmark#percent} */
-    CpuSupply(IntSupplier benchmark) {
-        this.benchmark = benchmark;
-    }
-
-    void record(Step step) {
-        boolean isLate = step.millis() >= PUNCTUAL_STEP_MILLIS;
-        boolean isBehind = isLate || step.hasBacklog();
-        lateChecks = ((lateChecks << 1) | (isLate ? 1 : 0)) & 0xFF;
-        behindChecks = (behindChecks << 1) | (isBehind ? 1 : 0);
-        if (isBehind) {
-            stepsBehind.addLast(step);
+    Cpu check(long millis, long cpuMillis, boolean hasBacklog) {
+        int checks = Math.clamp(millis / CHECK_MILLIS, 1, BEHIND_CHECKS);
+        behindChecks <<= checks;
+        if (hasBacklog || 2 * millis >= 3 * CHECK_MILLIS) {
+            behindChecks |= (1 << checks) - 1;
+            behindMillis += millis - behindMillis * checks / BEHIND_CHECKS;
+            usedMillis += cpuMillis - usedMillis * checks / BEHIND_CHECKS;
         }
-        if (stepsBehind.size() > Math.min(BEHIND_CHECKS, Integer.bitCount(behindChecks))) {
-            stepsBehind.removeFirst();
+        boolean isSaturated = Integer.bitCount(behindChecks) >= BEHIND_CHECKS;
+        saturatedForMillis = isSaturated ? SETTLING_MILLIS : saturatedForMillis - CHECK_MILLIS;
+        if (saturatedForMillis <= 0) {
+            return Cpu.UNKNOWN;
         }
+        int percent = (int) (100 * usedMillis / Math.max(1, behindMillis));
+        return new Cpu(percent < AMPLE_PERCENT ? Load.CONSTRAINED : Load.SATURATED, percent);
     }
 
-    boolean isPaused() {
-        return Integer.bitCount(lateChecks) >= (isStarved ? STARVED_LATE_CHECKS : LATE_CHECKS);
-    }
-
-    /** @param others the reports of the other running nodes */
-    Cpu compare(List<Cpu> others) {
-        isStarved = false;
-        if (!isSaturated()) {
-            boolean isNeeded = others.stream()
-                    .anyMatch(other -> other.load() != Load.NORMAL && other.percent() <= STARVED_PERCENT_MAX);
-            return new Cpu(Load.NORMAL, isNeeded ? benchmark.getAsInt() : -1);
+    /** A shortage is no verdict, because the leader has the most work: its successor might be just as short. */
+    static Optional<Finding> finding(String node, Cpu cpu) {
+        if (!cpu.isShort() || 2 * cpu.percent() > AMPLE_PERCENT) {
+            return Optional.empty();
         }
-        int percent = percentWhileBehind();
-        if (percent >= AMPLE_PERCENT) {
-            return new Cpu(Load.SATURATED, percent);
-        }
-        // A node that is almost as short of CPU time would be no better leader.
-        long faster = others.stream()
-                .filter(other -> other.percent() > Math.max(STARVED_PERCENT_MAX, STARVED_FACTOR * percent))
-                .count();
-        isStarved = percent <= STARVED_PERCENT_MAX && 2 * faster > others.size();
-        return new Cpu(isStarved ? Load.STARVED : Load.CONSTRAINED, percent);
-    }
-
-    /** Half of the pauses suffice, so that the others have measured by the time that a verdict is due. */
-    private boolean isSaturated() {
-        return Integer.bitCount(behindChecks) >= BEHIND_CHECKS || 2 * Integer.bitCount(lateChecks) >= LATE_CHECKS;
-    }
-
-    private int percentWhileBehind() {
-        long cpuMillis = stepsBehind.stream().mapToLong(Step::cpuMillis).sum();
-        long millis = stepsBehind.stream().mapToLong(Step::millis).sum();
-        return (int) (100 * cpuMillis / Math.max(1, millis));
+        return Optional.of(
+                new Finding(
+                        FindingCode.CPU_LOW,
+                        FindingSubject.node(node),
+                        "%s is throttled or paused, and gets only %d %% of a CPU core.".formatted(node, cpu.percent()),
+                        "Raise its CPU limit. Otherwise check its machine for other load, swapping and long garbage collections."));
     }
 }

@@ -1,89 +1,72 @@
 package io.holdfast.raft.health;
 
-import io.holdfast.cluster.Symptom.Cause;
-import java.util.EnumSet;
-import java.util.Map;
-import java.util.Set;
+import static io.holdfast.raft.health.ServiceMeasurement.ROUND_MILLIS;
 
 /**
- * Decides when an impaired node offers its leadership, and for how long it declines to lead again. A new leader renews
- * all sessions, so transfers must become rarer until even the longest session can expire.
+ * Decides whether this node is trusted with leadership, and when it offers its groups to other nodes. A new leader renews
+ * all sessions, so recurring transfers must become rarer until even the longest session can expire.
  */
 public final class HandoverPolicy {
 
-    private static final long NEVER = Long.MIN_VALUE / 2;
-    private static final long RETRY_MILLIS_MIN = 1_000;
-    private static final long RETRY_MILLIS_MAX = 30_000;
-    private static final long DECLINE_MILLIS_MIN = 60_000;
+    private static final long PROBATION_MILLIS_MIN = 60_000;
 
-    /** A handover is recent until this long after the node has stopped declining leadership. */
-    private static final long RECURRENCE_MILLIS = 600_000;
+    private enum State {
+        TRUSTED,
+        /** It has just restarted, was paused, or has recovered. It keeps its groups, but is the last choice of leader. */
+        PROBATION,
+        /** It offers its groups to any other node. */
+        IMPAIRED,
+        /** It has become impaired during its probation. If it is merely slow, it waits for a trusted successor. */
+        RELAPSED
+    }
 
-    private final String self;
-    private final OverloadHistory overload;
-    private final Set<Cause> recentCauses = EnumSet.noneOf(Cause.class);
-    private boolean wasWanted;
-    private boolean isRecurrence;
-    private long retryMillis = RETRY_MILLIS_MIN;
-    private long retryAtMillis = NEVER;
-    private long declineMillis;
-    private long declineUntilMillis = NEVER;
-    private volatile boolean hasFailed;
+    private final boolean hasRestarted;
+    private volatile State state = State.TRUSTED;
     private volatile boolean hasResigned;
-    private volatile boolean withholdsConsent;
-    private volatile boolean declinesLeadership;
+    private volatile boolean hasAttempted;
+    private long probationMillis = PROBATION_MILLIS_MIN;
+    private long trustedAtMillis = Long.MIN_VALUE / 2;
+    private long retryMillis;
+    private long retryAtMillis;
 
-    public HandoverPolicy(String self) {
-        this.self = self;
-        this.overload = new OverloadHistory(self);
+    /** @param hasRestarted false for a new node, so that a new cluster balances its leaders at once */
+    public HandoverPolicy(boolean hasRestarted) {
+        this.hasRestarted = hasRestarted;
     }
 
     /** Returns whether to offer the groups that this node leads now. Called by one thread, with a monotonic time. */
-    boolean tick(Map<String, Impairment> verdicts, int groups, long nowMillis) {
-        overload.record(verdicts, groups, nowMillis);
-        var own = verdicts.get(self);
-        boolean isWanted = own != null && groups > 0 && !(own.resemblesOverload() && overload.isInherited());
-        boolean isDeclining = nowMillis < declineUntilMillis;
-        boolean followsHandover = nowMillis - declineUntilMillis < RECURRENCE_MILLIS;
-        if (!followsHandover) {
-            recentCauses.clear();
+    boolean tick(boolean isImpaired, boolean wasPaused, boolean isCold, long nowMillis) {
+        if (isImpaired || wasPaused) {
+            if (state == State.TRUSTED) {
+                boolean isRecurrence = nowMillis - trustedAtMillis < 2 * probationMillis;
+                probationMillis = isRecurrence ? 2 * probationMillis : PROBATION_MILLIS_MIN;
+            }
+            trustedAtMillis = nowMillis + probationMillis;
         }
-        if (own != null && isWanted) {
-            boolean isKnown = !recentCauses.add(own.cause());
-            isRecurrence = isKnown && (isRecurrence || !wasWanted);
+        if (!isImpaired) {
+            state = nowMillis < trustedAtMillis || (isCold && hasRestarted) ? State.PROBATION : State.TRUSTED;
+            return false;
         }
-        wasWanted = isWanted;
-        if (isWanted && !isDeclining) {
-            declineMillis = followsHandover ? 2 * declineMillis : DECLINE_MILLIS_MIN;
+        if (state == State.TRUSTED || state == State.PROBATION) {
+            state = state == State.TRUSTED ? State.IMPAIRED : State.RELAPSED;
+            retryMillis = ROUND_MILLIS;
+        } else if (nowMillis < retryAtMillis) {
+            return false;
+        } else if (hasAttempted) {
+            retryMillis *= 2;
         }
-        if (isWanted || (own != null && isDeclining)) {
-            declineUntilMillis = nowMillis + declineMillis;
-        }
-        withholdsConsent = own != null || nowMillis < declineUntilMillis;
-        declinesLeadership = own != null || (withholdsConsent && isRecurrence);
-        if (!isWanted) {
-            retryMillis = RETRY_MILLIS_MIN;
-            retryAtMillis = NEVER;
-        } else if (nowMillis >= retryAtMillis) {
-            retryAtMillis = nowMillis + retryMillis;
-            retryMillis = hasFailed ? 2 * retryMillis : Math.min(2 * retryMillis, RETRY_MILLIS_MAX);
-            hasFailed = false;
-            return true;
-        }
-        return false;
+        hasAttempted = false;
+        retryAtMillis = nowMillis + retryMillis;
+        return true;
     }
 
-    /**
-     * Whether the current offer has the cause of a recent one. A slow node then passes over the successors that decline, so that
-     * slowness that follows the leadership goes round the cluster only once.
-     */
-    boolean isRecurrence() {
-        return isRecurrence;
+    /** A transfer pauses its group, unlike an offer that finds no successor, so the delay before the next one doubles. */
+    void onAttempt() {
+        hasAttempted = true;
     }
 
-    /** A failed transfer pauses its group, unlike a declined one, so the delay between such attempts has no limit. */
-    void onFailure() {
-        hasFailed = true;
+    boolean hasRelapsed() {
+        return state == State.RELAPSED;
     }
 
     /** Makes the node decline leadership from now on, because it is stopping or was removed. */
@@ -91,13 +74,8 @@ public final class HandoverPolicy {
         hasResigned = true;
     }
 
-    /** Whether the node declines even to work around a blocked link, because its fault is present or has recurred. */
+    /** Whether balancing must pass over this node, and other transfers prefer another one. */
     public boolean declinesLeadership() {
-        return hasResigned || declinesLeadership;
-    }
-
-    /** Whether the node refuses the transfers that need its consent, because it is impaired or was recently. */
-    public boolean withholdsConsent() {
-        return hasResigned || withholdsConsent;
+        return hasResigned || state != State.TRUSTED;
     }
 }

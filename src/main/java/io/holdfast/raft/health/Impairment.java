@@ -13,16 +13,6 @@ import org.springframework.util.StringUtils;
  */
 record Impairment(Cause cause, String detail, boolean isUnready) {
 
-    /** Whether the responses of the node arrive late or never. */
-    boolean isLate() {
-        return cause == Cause.SLOW_RESPONSES || cause == Cause.HTTP_TIMEOUT;
-    }
-
-    /** Whether too many requests for the node's processors would look like this. */
-    boolean resemblesOverload() {
-        return isLate() || cause == Cause.HTTP_BLOCKED;
-    }
-
     Finding finding(String node) {
         var code = switch (cause) {
             case HTTP_BLOCKED, HTTP_TIMEOUT, HTTP_ERROR -> FindingCode.HTTP_BLOCKED;
@@ -47,6 +37,7 @@ record Impairment(Cause cause, String detail, boolean isUnready) {
             case SLOW_DISK -> "has a slow disk";
             case SLOW_RESPONSES -> "responds slowly";
             case THREADS -> "has run out of threads";
+            case REQUESTS -> "fails requests that other nodes serve";
         };
         return node + ' ' + condition + ": " + detail;
     }
@@ -74,6 +65,8 @@ record Impairment(Cause cause, String detail, boolean isUnready) {
                 "Check its network for packet loss or a saturated link, and its machine for CPU throttling, swapping and long garbage collections.";
             case THREADS ->
                 "Raise its limit of processes: TasksMax, the container's pids limit or ulimit -u. Then start it if it has exited, or restart it if this finding remains.";
+            case REQUESTS ->
+                "Its log and its other findings have the details. It recovers with the next such request that succeeds, or after a minute without one.";
         };
     }
 }

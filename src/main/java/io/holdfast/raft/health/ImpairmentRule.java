@@ -7,6 +7,7 @@ import io.holdfast.raft.peer.ServiceReport;
 import io.holdfast.raft.peer.ServiceReport.ProbeResult;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,7 +16,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the impaired nodes from the reports of all nodes, as a pure function. See docs/internals/reachability.md. */
@@ -23,32 +23,25 @@ final class ImpairmentRule {
 
     private static final int FAILED_ROUNDS = 3;
 
-    /** More rounds than a probe keeps its connection, so that all nodes have noticed a fault of the leader itself. */
-    private static final int FORWARDING_ROUNDS = 8;
-
     /** A rolling change of the cluster secret waits for each node to be ready, and must be able to finish. */
     private static final int SECRET_ROUNDS = 600;
 
-    private static final int BUSY_ROUNDS = 15;
-    private static final long BLOCKED_MILLIS = 5_000;
-    private static final long STARVED_BLOCKED_MILLIS = 1_000;
-    private static final long BUSY_BLOCKED_MILLIS = 15_000;
-    private static final long STALL_MILLIS = 2_000;
-    private static final long UNREADY_STALL_MILLIS = 5_000;
-    static final long SLOW_MILLIS = 100;
+    /** A wait of this length, for the disk or for a connection, makes requests fail. */
+    private static final long FAILURE_MILLIS = 5_000;
+
+    private static final long BUSY_FAILURE_MILLIS = 15_000;
+    static final long STALL_MILLIS = 2_000;
+    private static final long SLOW_MILLIS = 100;
     private static final int SLOW_FACTOR = 5;
 
     /** One node's probes of a target, and its successful probes of other nodes, which show that the observer works. */
-    private record Observation(ServiceReport observer, ProbeResult result, List<ProbeResult> controls) {
+    private record Observation(ServiceReport observer, ProbeResult result, List<ProbeResult> controls) {}
 
-        /** Whether the observer's own load may cause its timeouts. */
-        boolean isUnreliable() {
-            return observer.isConstrained() && controls.stream().noneMatch(ProbeResult::isSteady);
-        }
-    }
+    private interface Check extends BiFunction<String, ServiceReport, Optional<Impairment>> {}
 
     private final SortedMap<String, ServiceReport> reports;
     private final Collection<List<String>> groups;
+    private Map<String, Impairment> verdicts = new TreeMap<>();
 
     private ImpairmentRule(Map<String, ServiceReport> reports, Collection<List<String>> groups) {
         this.reports = new TreeMap<>(reports);
@@ -62,45 +55,57 @@ final class ImpairmentRule {
      */
     static Map<String, Impairment> judge(
             Map<String, ServiceReport> reports, Collection<List<String>> groups, @Nullable String leader) {
-        var rule = new ImpairmentRule(reports, groups);
-        var verdicts = new TreeMap<String, Impairment>();
-        rule.addAll(verdicts, (_, report) -> missingThreads(report));
-        rule.addAll(verdicts, rule::ownFault);
-        rule.addMinority(verdicts, (_, report) -> pauses(report));
-        rule.addMinority(verdicts, rule::failedProbes);
+        return new ImpairmentRule(reports, groups).judge(leader);
+    }
+
+    private Map<String, Impairment> judge(@Nullable String leader) {
+        verdicts = extended((_, report) -> missingThreads(report));
+        verdicts = extended(this::ownFault);
+        addMinority(this::failedProbes);
         if (leader != null && !verdicts.containsKey(leader)) {
-            rule.addMinority(verdicts, (_, report) -> rule.failedForwarding(report, leader));
+            addMinority((_, report) -> failedForwarding(report, leader));
         }
-        rule.addMinority(
-                verdicts,
-                (node, report) -> rule.slowDisk(node, report)
-                        .or(() -> rule.intermittentStalls(node, report))
-                        .or(() -> rule.slowResponses(node, report)));
-        verdicts.replaceAll(rule::attributeToCpu);
-        if (verdicts.values().stream().filter(Impairment::isUnready).count() == reports.size()) {
+        addMinority((_, report) ->
+                Optional.ofNullable(report.requestFailure()).flatMap(detail -> impaired(Cause.REQUESTS, detail, true)));
+        addMinority((node, report) -> slowDisk(node, report).or(() -> slowResponses(node, report)));
+
+        var nodes = new HashSet<>(reports.keySet());
+        groups.forEach(nodes::addAll);
+        long unready = verdicts.values().stream().filter(Impairment::isUnready).count();
+        if (2 * unready >= nodes.size() || unready == reports.size()) {
             verdicts.replaceAll((_, verdict) -> new Impairment(verdict.cause(), verdict.detail(), false));
         }
         return verdicts;
     }
 
-    private void addAll(
-            Map<String, Impairment> verdicts, BiFunction<String, ServiceReport, Optional<Impairment>> check) {
-        reports.forEach((node, report) ->
-                check.apply(node, report).ifPresent(found -> verdicts.merge(node, found, ImpairmentRule::prevailing)));
+    /** Whether a symptom counts although a start or load may have caused it. No other method considers load. */
+    private static boolean counts(Cause symptom, ServiceReport subject, ServiceReport observer) {
+        return switch (symptom) {
+            // A full backlog drops or resets connections. Its own wait decides about such a node.
+            case HTTP_ERROR -> !subject.hadBacklog();
+            case HTTP_TIMEOUT -> !subject.hadBacklog() && !subject.isBusy() && !observer.isBusy();
+            case HTTP_BLOCKED -> !subject.isBusy() || subject.portWaitMillis() >= BUSY_FAILURE_MILLIS;
+            case SLOW_RESPONSES -> !subject.isBusy();
+            case SLOW_DISK -> !subject.cpu().isShort();
+            case STALLED_DISK -> !subject.cpu().isShort() || subject.stallMillis() >= FAILURE_MILLIS;
+            case CERTIFICATE, CLOCK, SECRET, FORWARDING, AUDIT, THREADS, REQUESTS -> true;
+        };
     }
 
     /** The first verdict on a node prevails, unless it would keep a node ready whose requests fail. */
-    private static Impairment prevailing(Impairment first, Impairment second) {
-        return second.isUnready() && !first.isUnready() ? second : first;
+    private Map<String, Impairment> extended(Check check) {
+        var extended = new TreeMap<>(verdicts);
+        reports.forEach((node, report) -> check.apply(node, report)
+                .ifPresent(found ->
+                        extended.merge(node, found, (old, next) -> next.isUnready() && !old.isUnready() ? next : old)));
+        return extended;
     }
 
     /** What half of the nodes have in common is a property of the cluster, and no transfer would help. */
-    private void addMinority(
-            Map<String, Impairment> verdicts, BiFunction<String, ServiceReport, Optional<Impairment>> check) {
-        var extended = new TreeMap<>(verdicts);
-        addAll(extended, check);
+    private void addMinority(Check check) {
+        var extended = extended(check);
         if (2 * extended.size() < reports.size()) {
-            verdicts.putAll(extended);
+            verdicts = extended;
         }
     }
 
@@ -112,43 +117,19 @@ final class ImpairmentRule {
         };
     }
 
-    /** Names the lack of CPU time instead of its effects. Without any effect, it is no impairment. */
-    private Impairment attributeToCpu(String node, Impairment verdict) {
-        var report = reportOf(node);
-        if (!report.isStarved() || !(verdict.resemblesOverload() || verdict.cause() == Cause.FORWARDING)) {
-            return verdict;
-        }
-        var detail = "its process is throttled or paused, and gets only %d %% of a CPU core"
-                .formatted(report.cpu().percent());
-        return new Impairment(Cause.SLOW_RESPONSES, detail, verdict.isUnready());
-    }
-
     private Optional<Impairment> ownFault(String node, ServiceReport report) {
-        long stall = report.stallMillis();
-        boolean mayAwaitCpu = report.isPaused() || (report.cpu().isShort() && stall < UNREADY_STALL_MILLIS);
-        if (!mayAwaitCpu && stallsAlone(node, report, ServiceReport::stallMillis)) {
-            return impaired(
-                    Cause.STALLED_DISK,
-                    "a write has been waiting for " + Phrases.duration(stall),
-                    stall >= UNREADY_STALL_MILLIS);
+        if (counts(Cause.STALLED_DISK, report, report) && stallsAlone(node, ServiceReport::stallMillis)) {
+            var detail = "a write has been waiting for " + Phrases.duration(report.stallMillis());
+            return impaired(Cause.STALLED_DISK, detail, report.stallMillis() >= FAILURE_MILLIS);
         }
         if (report.auditFailure() != null) {
             return impaired(Cause.AUDIT, report.auditFailure(), true);
         }
-        if (!report.isPaused() && report.portWaitMillis() >= (report.isBusy() ? BUSY_BLOCKED_MILLIS : BLOCKED_MILLIS)) {
-            return impaired(
-                    Cause.HTTP_BLOCKED, "one has been waiting for " + Phrases.duration(report.portWaitMillis()), false);
+        if (counts(Cause.HTTP_BLOCKED, report, report) && report.portWaitMillis() >= FAILURE_MILLIS) {
+            var detail = "one has been waiting for " + Phrases.duration(report.portWaitMillis());
+            return impaired(Cause.HTTP_BLOCKED, detail, false);
         }
         return Optional.empty();
-    }
-
-    /** Pauses also delay probes and syncs, so they take precedence as the cause. A CPU quota is a series of short pauses. */
-    private static Optional<Impairment> pauses(ServiceReport report) {
-        boolean isThrottled =
-                report.isStarved() && !report.isCold() && report.portWaitMillis() >= STARVED_BLOCKED_MILLIS;
-        return isThrottled || (report.isPaused() && !report.isConstrained())
-                ? impaired(Cause.SLOW_RESPONSES, "its process is repeatedly paused", false)
-                : Optional.empty();
     }
 
     /**
@@ -156,8 +137,8 @@ final class ImpairmentRule {
      * in each group of the node, half of the other members must be faster: that way one hung disk does not hide another.
      * A node that is alone in a group has no such control, and must be slower than every other node with a replica.
      */
-    private boolean stallsAlone(String node, ServiceReport report, ToLongFunction<ServiceReport> stall) {
-        long millis = stall.applyAsLong(report);
+    private boolean stallsAlone(String node, ToLongFunction<ServiceReport> stall) {
+        long millis = stall.applyAsLong(reportOf(node));
         if (millis < STALL_MILLIS) {
             return false;
         }
@@ -165,7 +146,7 @@ final class ImpairmentRule {
                 .filter(other -> !other.equals(node) && reportOf(other).stallMillis() >= 0)
                 .toList();
         var faster = controls.stream()
-                .filter(other -> SLOW_FACTOR * stall.applyAsLong(reportOf(other)) <= millis)
+                .filter(other -> isSlow(millis, stall.applyAsLong(reportOf(other))))
                 .toList();
         var own = groups.stream().filter(members -> members.contains(node)).toList();
         return faster.equals(controls)
@@ -173,107 +154,81 @@ final class ImpairmentRule {
     }
 
     private static boolean isHalfFaster(List<String> members, List<String> controls, List<String> faster) {
+        long compared = members.stream().filter(controls::contains).count();
         long count = members.stream().filter(faster::contains).count();
-        return count > 0
-                && 2 * count >= members.stream().filter(controls::contains).count();
-    }
-
-    private ServiceReport reportOf(String node) {
-        return Objects.requireNonNull(reports.get(node));
+        return count > 0 && 2 * count >= compared;
     }
 
     private Optional<Impairment> failedProbes(String node, ServiceReport report) {
         var observations = observations(node);
-        var failures = observations.stream()
-                .filter(seen -> !isTimeout(seen.result(), report) || !(seen.isUnreliable() || report.isConstrained()))
-                .flatMap(seen -> lastingFailure(seen.result(), report, FAILED_ROUNDS, report.isBusy()).stream())
+        var failed = observations.stream()
+                .filter(seen -> hasFailed(seen.result(), FAILED_ROUNDS, report, seen.observer()))
+                .map(Observation::result)
                 .toList();
-        if (!isMajority(failures.size(), observations)) {
+        if (!isMajority(failed.size(), observations)) {
             return Optional.empty();
         }
-        var cause = failures.getFirst().cause();
-        boolean isOverloaded = report.isBusy() || report.portWaitMillis() > 0 || report.hadBacklog();
+        var failure = failureOf(failed.getFirst());
         // A node that the others merely cannot reach still serves its own clients, by forwarding.
+        boolean rejectsClients = failure.cause() != Cause.HTTP_ERROR && failure.cause() != Cause.HTTP_TIMEOUT;
         return impaired(
-                isOverloaded && isTimeout(cause, report) ? Cause.HTTP_BLOCKED : cause,
-                failures.getFirst().detail(),
-                cause == Cause.CLOCK
-                        || cause == Cause.CERTIFICATE
-                        || (cause == Cause.SECRET
-                                && observations.stream()
-                                        .anyMatch(seen -> seen.result().failedRounds() >= SECRET_ROUNDS)));
+                failure.cause(),
+                failure.detail(),
+                rejectsClients && failed.stream().anyMatch(ImpairmentRule::isOverdue));
     }
 
     private Optional<Impairment> failedForwarding(ServiceReport report, String leader) {
-        var ofLeader = reports.get(leader);
         boolean othersReachLeader = reports.values().stream()
-                .flatMap(observer -> resultFor(leader, observer).stream())
+                .flatMap(observer -> observer.probeOf(leader).stream())
                 .anyMatch(ProbeResult::isSteady);
-        if (ofLeader == null || !report.forwardsRequests() || !othersReachLeader) {
-            return Optional.empty();
-        }
-        boolean mayBeLate = report.isBusy() || report.isPaused() || ofLeader.isBusy();
-        return resultFor(leader, report)
-                .filter(result -> !isTimeout(result, ofLeader) || !(report.isConstrained() || ofLeader.isConstrained()))
-                .flatMap(result -> lastingFailure(result, ofLeader, FORWARDING_ROUNDS, mayBeLate)
-                        .flatMap(failure -> impaired(
-                                Cause.FORWARDING,
-                                failure.detail(),
-                                failure.cause() != Cause.SECRET || result.failedRounds() >= SECRET_ROUNDS)));
+        return report.probeOf(leader)
+                .filter(_ -> report.forwardsRequests() && othersReachLeader && reports.containsKey(leader))
+                .filter(result -> hasFailed(result, ProbeSeries.STEADY_ROUNDS, reportOf(leader), report))
+                .flatMap(result -> impaired(Cause.FORWARDING, failureOf(result).detail(), isOverdue(result)));
     }
 
-    private static boolean isTimeout(ProbeResult result, ServiceReport target) {
-        return result.failure() != null && isTimeout(result.failure().cause(), target);
+    private static boolean hasFailed(ProbeResult result, int rounds, ServiceReport target, ServiceReport observer) {
+        return result.failedRounds() >= rounds
+                && result.failure() != null
+                && counts(result.failure().cause(), target, observer);
     }
 
-    /** Includes the connections that a full backlog drops or resets. */
-    private static boolean isTimeout(Cause cause, ServiceReport target) {
-        return cause == Cause.HTTP_TIMEOUT || (cause == Cause.HTTP_ERROR && target.hadBacklog());
-    }
-
-    private static Optional<Symptom> lastingFailure(
-            ProbeResult result, ServiceReport target, int rounds, boolean isBusy) {
-        return Optional.ofNullable(result.failure())
-                .filter(_ -> result.failedRounds() >= (isBusy && isTimeout(result, target) ? BUSY_ROUNDS : rounds));
+    private static boolean isOverdue(ProbeResult failed) {
+        return failureOf(failed).cause() != Cause.SECRET || failed.failedRounds() >= SECRET_ROUNDS;
     }
 
     /** All members of a group write the same entries, so load does not explain a difference between their disks. */
     private Optional<Impairment> slowDisk(String node, ServiceReport report) {
-        boolean lacksCpu = reports.values().stream().anyMatch(any -> any.cpu().isShort());
-        ToLongFunction<ServiceReport> sync = lacksCpu ? ServiceReport::fastestSyncMillis : ServiceReport::syncMillis;
-        long ownMillis = sync.applyAsLong(report);
-        var usual = others(node).mapToLong(sync).filter(millis -> millis >= 0).summaryStatistics();
-        return usual.getCount() >= 2 && isSlow(ownMillis, usual.getMax())
-                ? impaired(
-                        Cause.SLOW_DISK,
-                        "a sync takes %d ms, and less than %d ms on the other nodes"
-                                .formatted(ownMillis, usual.getMax() + 1),
-                        false)
-                : Optional.empty();
-    }
-
-    private Optional<Impairment> intermittentStalls(String node, ServiceReport report) {
-        return stallsAlone(node, report, ServiceReport::recentStallMillis)
-                ? impaired(
-                        Cause.SLOW_DISK,
-                        "writes have waited for %s of the last 8s"
-                                .formatted(Phrases.duration(report.recentStallMillis())),
-                        false)
-                : Optional.empty();
+        if (!counts(Cause.SLOW_DISK, report, report)) {
+            return Optional.empty();
+        }
+        var usual = reports.keySet().stream()
+                .filter(other -> !other.equals(node))
+                .mapToLong(other -> reportOf(other).syncMillis())
+                .filter(millis -> millis >= 0)
+                .summaryStatistics();
+        if (usual.getCount() >= 2 && isSlow(report.syncMillis(), usual.getMax())) {
+            var detail = "a sync takes %d ms, and less than %d ms on the other nodes";
+            return impaired(Cause.SLOW_DISK, detail.formatted(report.syncMillis(), usual.getMax() + 1), false);
+        }
+        if (stallsAlone(node, ServiceReport::recentStallMillis)) {
+            var detail = "writes have waited for " + Phrases.duration(report.recentStallMillis()) + " of the last 8s";
+            return impaired(Cause.SLOW_DISK, detail, false);
+        }
+        return Optional.empty();
     }
 
     private Optional<Impairment> slowResponses(String node, ServiceReport report) {
         var observations = observations(node);
         var slow = observations.stream()
+                .filter(seen -> counts(Cause.SLOW_RESPONSES, report, seen.observer()))
                 .filter(seen -> seen.controls().stream()
                         .allMatch(control -> isSlow(seen.result().delayMillis(), control.delayMillis())))
                 .mapToLong(seen -> seen.result().delayMillis())
                 .summaryStatistics();
-        return !report.isBusy() && isMajority(slow.getCount(), observations)
-                ? impaired(
-                        Cause.SLOW_RESPONSES,
-                        "a quarter of its responses fail or are at least %d ms late".formatted(slow.getMin()),
-                        false)
+        var detail = "a quarter of its responses fail or are at least " + slow.getMin() + " ms late";
+        return isMajority(slow.getCount(), observations)
+                ? impaired(Cause.SLOW_RESPONSES, detail, false)
                 : Optional.empty();
     }
 
@@ -293,23 +248,19 @@ final class ImpairmentRule {
                     .filter(result -> result.failure() == null && !result.node().equals(node))
                     .toList();
             if (!controls.isEmpty()) {
-                resultFor(node, observer)
+                observer.probeOf(node)
                         .ifPresent(result -> observations.add(new Observation(observer, result, controls)));
             }
         }
         return observations;
     }
 
-    private static Optional<ProbeResult> resultFor(String node, ServiceReport observer) {
-        return observer.probes().stream()
-                .filter(result -> result.node().equals(node))
-                .findFirst();
+    private ServiceReport reportOf(String node) {
+        return Objects.requireNonNull(reports.get(node));
     }
 
-    private Stream<ServiceReport> others(String node) {
-        return reports.entrySet().stream()
-                .filter(report -> !report.getKey().equals(node))
-                .map(Map.Entry::getValue);
+    private static Symptom failureOf(ProbeResult failed) {
+        return Objects.requireNonNull(failed.failure());
     }
 
     private static Optional<Impairment> impaired(Cause cause, String detail, boolean isUnready) {

@@ -4,15 +4,17 @@ import io.holdfast.cluster.AuditStatus;
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.NodeProbe;
+import io.holdfast.cluster.RequestOutcomes;
 import io.holdfast.cluster.Symptom.Cause;
 import io.holdfast.concurrent.PlatformThreads;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.diagnosis.Finding;
+import io.holdfast.raft.config.HealthProperties.ImpairmentAction;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalNode;
 import io.holdfast.raft.group.NodeRegistry;
-import io.holdfast.raft.group.ReplicationWatchdog;
 import io.holdfast.raft.membership.LeadershipTransfer;
+import io.holdfast.raft.membership.LeadershipTransfer.Outcome;
 import io.holdfast.raft.membership.LinkSurvey;
 import io.holdfast.raft.membership.SuccessorSelection;
 import io.holdfast.raft.peer.LinkReport;
@@ -21,7 +23,6 @@ import io.holdfast.raft.peer.RoundTrips;
 import io.holdfast.raft.peer.ServiceReport;
 import io.holdfast.raft.peer.ServiceReport.Threads;
 import io.holdfast.raft.plan.TransferReason;
-import io.holdfast.raft.ratis.PeerContacts;
 import io.holdfast.raft.storage.SyncTimer;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,18 +40,15 @@ import org.slf4j.LoggerFactory;
 /** Keeps the verdict on each node, from which this node's leadership, readiness and findings follow. */
 public final class NodeHealth {
 
-    /** A longer time between two checks is a pause of the whole process, and does not count. */
-    private static final long STEP_MILLIS_MAX = 500;
-
-    private static final long STEP_DOWN_MILLIS = 2_000;
-
     private static final Logger LOG = LoggerFactory.getLogger("io.holdfast.story");
 
     /** @param isPortWaiting whether this node's connection to its own HTTP port is unanswered; must not block */
-    public record Sensors(BooleanSupplier isPortWaiting, NodeProbe probe, AuditStatus audit, SyncTimer syncs) {}
-
-    private record Evidence(
-            Map<String, ServiceReport> reports, @Nullable String leader) {}
+    public record Sensors(
+            BooleanSupplier isPortWaiting,
+            NodeProbe probe,
+            AuditStatus audit,
+            SyncTimer syncs,
+            RequestOutcomes outcomes) {}
 
     private final String self;
     private final PeerDirectory directory;
@@ -74,9 +72,10 @@ public final class NodeHealth {
 
     private volatile boolean isExitDue;
     private volatile @Nullable ServiceMeasurement measurement;
+    private volatile ImpairmentAction action = ImpairmentAction.ACT;
     private volatile Map<String, Impairment> verdicts = Map.of();
-    private long checkedMillis = Long.MIN_VALUE / 2;
-    private @Nullable Evidence judged;
+    private volatile Map<String, ServiceReport> reports = Map.of();
+    private long checkedMillis;
 
     public NodeHealth(
             PeerDirectory directory,
@@ -101,7 +100,8 @@ public final class NodeHealth {
     }
 
     /** Starts to measure, and to be probed. Called once the web server is running. */
-    public void start(Sensors sensors) {
+    public void start(Sensors sensors, ImpairmentAction action) {
+        this.action = action;
         measurement = new ServiceMeasurement(sensors, directory, roundTrips);
     }
 
@@ -115,7 +115,8 @@ public final class NodeHealth {
         var ratis = local.server();
         if (measuring != null && ratis != null) {
             var running = links.reports(nowMillis);
-            measuring.round(probeTargets(running), running.getFirst().unreached(), ratis.hasLostThread(), nowMillis);
+            measuring.sample(links.serviceReports().values(), ratis.hasLostThread(), features.agreed(), nowMillis);
+            measuring.probe(probeTargets(running), running.getFirst().unreached());
             publish(measuring.report());
         }
     }
@@ -126,7 +127,9 @@ public final class NodeHealth {
 
     /** Called four times a second by one thread, with a monotonic time. */
     public void check(@Nullable ClusterNode leader, long nowMillis) {
-        long stepMillis = Math.min(nowMillis - checkedMillis, STEP_MILLIS_MAX);
+        long elapsedMillis = checkedMillis == 0 ? 0 : nowMillis - checkedMillis;
+        // A longer time is a pause of the whole process, and counts towards no wait.
+        long stepMillis = Math.min(elapsedMillis, 2 * ServiceMeasurement.CHECK_MILLIS);
         checkedMillis = nowMillis;
         var measuring = measurement;
         if (measuring == null) {
@@ -134,31 +137,38 @@ public final class NodeHealth {
             return;
         }
         var groups = local.groups();
-        var reports = links.serviceReports();
-        measuring.check(groups, reports.values(), stepMillis);
+        measuring.check(groups, elapsedMillis, stepMillis);
         var own = measuring.report();
         publish(own);
-        reports.put(self, own);
-        rememberExits(reports.keySet());
-        var evidence = new Evidence(reports, leader == null ? null : leader.node());
-        if (!verdicts.isEmpty() || !evidence.equals(judged)) {
-            judged = evidence;
-            var found = ImpairmentRule.judge(evidence.reports(), placement(groups), evidence.leader());
+        var all = links.serviceReports();
+        all.put(self, own);
+        rememberExits(all.keySet());
+        if (!verdicts.isEmpty() || !all.equals(reports)) {
+            reports = all;
+            var found = ImpairmentRule.judge(all, placement(groups), leader == null ? null : leader.node());
             update(slowness.extend(found, directory.others().size() + 1, nowMillis));
         }
 
         var led = groups.stream().filter(LocalGroup::leads).toList();
         long extensionMillis = extension.next(own.portWaitMillis(), stepMillis);
         led.forEach(group -> group.leaderTasks().extendSessions(extensionMillis));
-        boolean hasThreads = own.threads() == Threads.AVAILABLE;
-        if (handover.tick(verdicts, hasThreads ? led.size() : 0, nowMillis)) {
-            led.forEach(group -> handOver(group, measuring, own.isPaused() || own.isStarved()));
+        var verdict = binding().get(self);
+        boolean wasPaused = elapsedMillis >= ImpairmentRule.STALL_MILLIS;
+        boolean isOfferDue = handover.tick(verdict != null, wasPaused, own.isCold(), nowMillis);
+        if (verdict != null && own.threads() != Threads.AVAILABLE) {
+            isExitDue = restart.tick(members(groups), links.reports(nowMillis), verdicts.keySet(), stepMillis);
+            return;
         }
-        if (hasThreads) {
-            restart.reset();
+        restart.reset();
+        isExitDue = false;
+        if (verdict != null && isOfferDue) {
+            led.forEach(group -> handOver(group, verdict.cause().isSlowness()));
         }
-        isExitDue =
-                !hasThreads && restart.tick(members(groups), links.reports(nowMillis), verdicts.keySet(), stepMillis);
+    }
+
+    /** The verdicts on which this node acts. */
+    private Map<String, Impairment> binding() {
+        return action == ImpairmentAction.ACT ? verdicts : Map.of();
     }
 
     private void rememberExits(Set<String> running) {
@@ -206,10 +216,7 @@ public final class NodeHealth {
         var before = verdicts.get(self);
         var own = found.get(self);
         verdicts = found;
-        links.markSlow(found.entrySet().stream()
-                .filter(verdict -> verdict.getValue().isLate())
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet()));
+        links.markImpaired(binding().keySet());
         if (own != null && (before == null || before.cause() != own.cause())) {
             LOG.warn("service=IMPAIRED cause={}: {}", own.cause(), own.describe(self));
         } else if (own == null && before != null) {
@@ -218,71 +225,34 @@ public final class NodeHealth {
         }
     }
 
-    private void handOver(LocalGroup group, ServiceMeasurement measuring, boolean lacksCpu) {
-        if (lacksCpu && mayStepDown(group) && (!handover.isRecurrence() || successors.hasWillingSuccessor(group))) {
-            stepDown(group);
-            return;
-        }
-        var cause = Objects.requireNonNull(verdicts.get(self)).cause();
-        // With a stalled disk, this node cannot store its vote for a successor.
-        if (cause != Cause.STALLED_DISK || isMajorityAhead(group, measuring)) {
-            var unused = transfer.start(
-                            group, reasonFor(cause), peer -> !verdicts.containsKey(PeerDirectory.nodeOf(peer)))
-                    .thenAccept(outcome -> {
-                        if (outcome == LeadershipTransfer.Outcome.FAILED) {
-                            handover.onFailure();
-                            if (mayStepDown(group)) {
-                                stepDown(group);
-                            }
-                        }
-                    });
-        }
+    private void handOver(LocalGroup group, boolean isSlow) {
+        // Slowness that follows the leadership thus goes round the cluster only once.
+        boolean needsTrust = isSlow && handover.hasRelapsed();
+        Predicate<String> isFit = node -> !verdicts.containsKey(node) && !(needsTrust && successors.isLastChoice(node));
+        var reason = isSlow ? TransferReason.SLOW_SERVICE : TransferReason.FAILED_SERVICE;
+        var unused = transfer.start(group, reason, peer -> isFit.test(PeerDirectory.nodeOf(peer)))
+                .thenAccept(outcome -> {
+                    if (outcome == Outcome.TRANSFERRED || outcome == Outcome.FAILED) {
+                        handover.onAttempt();
+                    }
+                    if (outcome == Outcome.FAILED
+                            && successors.hasElectableSuccessor(group)
+                            && abandonedGroups.add(group.name())) {
+                        PlatformThreads.start("step-down", () -> stepDown(group));
+                    }
+                });
     }
 
-    private TransferReason reasonFor(Cause cause) {
-        if (!cause.mayFollowLoad()) {
-            return TransferReason.FAILED_SERVICE;
-        }
-        return handover.isRecurrence() ? TransferReason.RECURRING_SLOWNESS : TransferReason.SLOW_SERVICE;
-    }
-
-    private boolean mayStepDown(LocalGroup group) {
-        return !abandonedGroups.contains(group.name()) && successors.hasElectableSuccessor(group);
-    }
-
-    /**
-     * Lets the other members elect a leader. A transfer needs a new connection, which a node cannot open with an expired
-     * certificate or without file descriptors, and which takes longer than an election
-     * if its process is throttled or repeatedly paused.
-     */
+    /** A transfer needs a new connection, which a node cannot open with an expired certificate or without descriptors. */
     private void stepDown(LocalGroup group) {
-        abandonedGroups.add(group.name());
-        PlatformThreads.start("step-down", () -> {
-            try {
-                Objects.requireNonNull(local.server()).stepDown(group.id(), STEP_DOWN_MILLIS);
-                // Not earlier, because logging takes a throttled process hundreds of milliseconds.
-                LOG.warn("leadership group={} is given up, because it cannot be handed over", group.name());
-            } catch (RuntimeException e) {
-                if (group.leads()) {
-                    LOG.warn("leadership group={} could not be given up: {}", group.name(), e.getMessage());
-                }
+        try {
+            Objects.requireNonNull(local.server()).stepDown(group.id(), LeadershipTransfer.TRANSFER_MILLIS);
+            LOG.warn("leadership group={} is given up, because it cannot be handed over", group.name());
+        } catch (RuntimeException e) {
+            if (group.leads()) {
+                LOG.warn("leadership group={} could not be given up: {}", group.name(), e.getMessage());
             }
-        });
-    }
-
-    /** Whether a majority has stored the entry that this node is writing, if any, so that its disks are not stalled too. */
-    private static boolean isMajorityAhead(LocalGroup group, ServiceMeasurement measuring) {
-        var here = group.division();
-        if (here == null) {
-            return false;
         }
-        long flushed = here.getRaftLog().getFlushIndex();
-        long needed = measuring.hasEntriesAfter(flushed, group.name(), here.getRaftLog()) ? flushed + 1 : flushed;
-        long ahead = PeerContacts.ofMembers(here).stream()
-                .filter(contact ->
-                        contact.millis() < ReplicationWatchdog.CONTACT_MILLIS_MAX && contact.matchIndex() >= needed)
-                .count();
-        return 2 * ahead > here.getRaftConf().getCurrentPeers().size();
     }
 
     /** See {@link RestartPolicy}. */
@@ -291,13 +261,13 @@ public final class NodeHealth {
     }
 
     public boolean respondsSlowly() {
-        var own = verdicts.get(self);
+        var own = binding().get(self);
         return own != null && own.cause() == Cause.SLOW_RESPONSES;
     }
 
     /** Why an impairment makes this node unready; null if none does. */
     public @Nullable String unreadiness() {
-        var own = verdicts.get(self);
+        var own = binding().get(self);
         return own != null && own.isUnready() ? own.describe(self) : null;
     }
 
@@ -305,8 +275,13 @@ public final class NodeHealth {
     public List<Finding> findings() {
         var all = new TreeMap<>(exited);
         all.putAll(verdicts);
-        return all.entrySet().stream()
-                .map(verdict -> verdict.getValue().finding(verdict.getKey()))
-                .toList();
+        var findings = new ArrayList<Finding>();
+        all.forEach((node, verdict) -> findings.add(verdict.finding(node)));
+        reports.forEach((node, report) -> {
+            if (!all.containsKey(node)) {
+                CpuSupply.finding(node, report.cpu()).ifPresent(findings::add);
+            }
+        });
+        return findings;
     }
 }

@@ -19,14 +19,11 @@ final class ProbeSeries {
     private static final int PROBES_PER_CONNECTION = 5;
     private static final int SAMPLES = 16;
 
-    /** Longer than the timeout of a probe, and the delay of its report. */
-    private static final int STEADY_ROUNDS = 8;
+    /** Longer than a probe keeps its connection or waits, so that all nodes have noticed a fault of the target itself. */
+    static final int STEADY_ROUNDS = 8;
 
     /** Less than a quarter of the samples, so that a node is not slow after a single outage. */
     private static final int SAMPLES_PER_OUTAGE = 2;
-
-    /** The delay that a failed probe stands for: its retry follows in the next round. */
-    private static final long RETRY_MILLIS = 1_000;
 
     private record Outcome(@Nullable Symptom failure, long millis) {}
 
@@ -51,7 +48,7 @@ final class ProbeSeries {
      * Evaluates the pending probe, and sends the next one if it has ended.
      *
      * @param isRunning whether the target was heard on its peer port in this round
-     * @param expectedMillis the response time that distance or load explains
+     * @param expectedMillis the response time that distance or a start explains
      */
     ProbeResult round(boolean isRunning, long expectedMillis) {
         Symptom failure = slowFailure != null
@@ -63,11 +60,12 @@ final class ProbeSeries {
             var outcome = pending.join();
             failure = outcome.failure();
             // A failure that took several rounds is likely to be repeating, unlike a single reset.
-            slowFailure = outcome.millis() >= RETRY_MILLIS ? failure : null;
+            slowFailure = outcome.millis() >= ServiceMeasurement.ROUND_MILLIS ? failure : null;
             if (failure == null && !includesHandshake) {
                 addSample(outcome.millis() - expectedMillis);
             } else if (failure != null && samplesFailure) {
-                addSample(RETRY_MILLIS - expectedMillis);
+                // The retry of a failed probe follows in the next round.
+                addSample(ServiceMeasurement.ROUND_MILLIS - expectedMillis);
             }
             pending = send();
         } else if (samplesFailure) {

@@ -6,7 +6,9 @@ package io.holdfast.raft.health;
  */
 final class SessionExtension {
 
-    private static final long SUSPECT_MILLIS = 1_000;
+    /** If a connection to the own port waits for this long, the port may be dropping others. */
+    static final long BACKLOG_MILLIS = 1_000;
+
     private static final long ALLOWANCE_MILLIS_MAX = 30_000;
 
     /** The allowance recovers by one part in this many of the time in which the port works. */
@@ -19,10 +21,10 @@ final class SessionExtension {
         if (portWaitMillis == 0) {
             allowanceMillis = Math.min(allowanceMillis + stepMillis / RECOVERY_DIVISOR, ALLOWANCE_MILLIS_MAX);
         }
-        if (portWaitMillis < SUSPECT_MILLIS) {
+        if (portWaitMillis < BACKLOG_MILLIS) {
             return 0;
         }
-        boolean isFirst = portWaitMillis - stepMillis < SUSPECT_MILLIS;
+        boolean isFirst = portWaitMillis - stepMillis < BACKLOG_MILLIS;
         long extension = Math.min(isFirst ? portWaitMillis : stepMillis, allowanceMillis);
         allowanceMillis -= extension;
         return extension;

@@ -55,7 +55,7 @@ public record ClusterMembership(
         Runnable refresh,
         Map<PeriodicWork, LongConsumer> periodicWork) {
 
-    /** @param declinesLeadership whether the node is stopping, is impaired, or was so repeatedly */
+    /** @param declinesLeadership whether the node is stopping, impaired or on probation */
     public static ClusterMembership of(
             NodeSetup setup, LocalNode local, PeerNetwork peers, BooleanSupplier declinesLeadership, Executor threads) {
         var directory = setup.members();

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LeadershipTransfer {
 
-    private static final long TRANSFER_MILLIS = 2_000;
+    public static final long TRANSFER_MILLIS = 2_000;
     private static final long CONSENT_MILLIS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfer.class);
 

@@ -47,7 +47,7 @@ public final class LinkSurvey implements LeaderLinks {
 
     private volatile Reachability reachability = Reachability.UNRESTRICTED;
     private volatile Map<String, String> obstacles = Map.of();
-    private volatile Set<String> slowNodes = Set.of();
+    private volatile Set<String> impaired = Set.of();
     private volatile @Nullable String isolation;
     private volatile @Nullable ServiceReport service;
 
@@ -97,9 +97,9 @@ public final class LinkSurvey implements LeaderLinks {
         return own != null && own.threads() != ServiceReport.Threads.AVAILABLE;
     }
 
-    /** See {@link Reachability#slow}. */
-    public void markSlow(Set<String> nodes) {
-        slowNodes = nodes;
+    /** See {@link Reachability#impaired}. */
+    public void markImpaired(Set<String> nodes) {
+        impaired = nodes;
     }
 
     /** The latest measurements of the other running nodes, in a new map. */
@@ -135,7 +135,7 @@ public final class LinkSurvey implements LeaderLinks {
         // Reports expire after a round, so that newer ones can arrive first if this process has been paused.
         received.values().removeIf(one -> nowMillis - one.madeMillis() > REPORT_MILLIS_MAX);
         var before = reachability.current().blocked();
-        reachability = reachability.next(reports).withSlow(slowNodes);
+        reachability = reachability.next(reports).withImpaired(impaired);
         var matrix = reachability.current();
         if (!matrix.blocked().equals(before)) {
             logChange(matrix.blocked());

@@ -2,7 +2,6 @@ package io.holdfast.raft.membership;
 
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.NodeRegistry;
-import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.plan.LeaderSelection;
 import java.util.List;
 
@@ -28,9 +27,7 @@ public record SuccessorSelection(NodeRegistry nodeRegistry, LinkSurvey links, in
         return led != null && leaderSelection().hasElectableSuccessor(led);
     }
 
-    public boolean hasWillingSuccessor(LocalGroup group) {
-        return !successors(group).stream()
-                .map(PeerDirectory::nodeOf)
-                .allMatch(links.reachability().declining()::contains);
+    public boolean isLastChoice(String node) {
+        return links.reachability().declining().contains(node);
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param ageMillis how long ago the node made it
  * @param unreached the nodes that do not answer its pings
  * @param led the groups that it leads
- * @param declinesLeadership whether it is stopping, is impaired, or was so repeatedly
+ * @param declinesLeadership whether it is stopping, impaired or on probation
  * @param service null while its web server is not running, and during an upgrade
  */
 public record LinkReport(

@@ -1,21 +1,25 @@
 package io.holdfast.raft.peer;
 
 import io.holdfast.cluster.Symptom;
+import io.holdfast.core.FeatureBound;
+import io.holdfast.core.Since;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a node has measured of itself and of other nodes. See docs/internals/reachability.md.
  *
  * @param isCold whether it has just started
- * @param isPaused whether most of its recent checks were late, because its process was not running
+ * @param isPaused unused; it remains for the encoding of 0.1.0-M7
  * @param portWaitMillis for how long its connection to its own HTTP port has been waiting
  * @param hadBacklog whether such a wait was long in the last seconds, so that its port may have dropped connections
  * @param stallMillis for how long one of its groups has been waiting for the disk; -1 if it has no replica
  * @param recentStallMillis the sum of such waits in the last 8 s
  * @param syncMillis the median of its recent log syncs; -1 if there were too few
- * @param fastestSyncMillis their minimum, which a shortage of CPU time does not raise; -1 if there were too few
+ * @param fastestSyncMillis unused, like {@code isPaused}
  * @param auditFailure why it cannot write its audit trail; null if it can
+ * @param requests null during an upgrade
  */
 public record ServiceReport(
         boolean isCold,
@@ -30,21 +34,33 @@ public record ServiceReport(
         long syncMillis,
         long fastestSyncMillis,
         @Nullable String auditFailure,
-        List<ProbeResult> probes) {
+        List<ProbeResult> probes,
+        @Since(FeatureBound.REQUEST_REPORTS) @Nullable Requests requests) {
 
     /** Whether its start or its load explains slow responses. */
     public boolean isBusy() {
-        return isCold || cpu.load() == Load.SATURATED || isConstrained();
+        return isCold || cpu.load() != Load.NORMAL;
     }
 
-    /** Whether its load also explains pauses and timeouts. */
-    public boolean isConstrained() {
-        return cpu.load() == Load.CONSTRAINED;
+    public Optional<ProbeResult> probeOf(String node) {
+        return probes.stream().filter(result -> result.node().equals(node)).findFirst();
     }
 
-    public boolean isStarved() {
-        return cpu.load() == Load.STARVED;
+    public List<String> servedKinds() {
+        return requests == null ? List.of() : requests.served();
     }
+
+    public @Nullable String requestFailure() {
+        return requests == null ? null : requests.failure();
+    }
+
+    /**
+     * The outcomes of the requests of clients.
+     *
+     * @param served the kinds that the node has served in its latest round
+     * @param failure describes a kind that keeps failing here while another node serves it; null if there is none
+     */
+    public record Requests(List<String> served, @Nullable String failure) {}
 
     /** @param percent the share of one processor that the process gets when it has work; -1 if it is unknown */
     public record Cpu(Load load, int percent) {
@@ -61,9 +77,9 @@ public record ServiceReport(
         NORMAL,
         /** It has more work than processors. */
         SATURATED,
-        /** It is saturated on a fraction of a processor, and the other nodes are not known to get much more. */
+        /** It is saturated on a fraction of a processor. */
         CONSTRAINED,
-        /** It is saturated on a fraction of a processor, and most other nodes get much more. */
+        /** Like {@link #CONSTRAINED}; only 0.1.0-M7 reports it. */
         STARVED
     }
 

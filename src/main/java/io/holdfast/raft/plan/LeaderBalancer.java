@@ -34,7 +34,9 @@ final class LeaderBalancer {
         if (!areSteady(group, group.members()) || !areSteady(group, group.newcomers())) {
             return null;
         }
-        var targets = LeaderReachability.balancingTargets(view, group);
+        var targets = LeaderReachability.balancingTargets(view, group).stream()
+                .filter(node -> !view.links().declining().contains(node))
+                .toList();
         var wanted = wanted(view, group, hasDeclined.or(node -> !targets.contains(node)));
         for (var peer : group.members()) {
             if (peer.node().equals(wanted) && targets.contains(wanted) && !group.isLeader(peer) && isHealthy(peer)) {

@@ -26,14 +26,14 @@ final class LeaderReachability {
             return Optional.empty();
         }
         boolean isServing = links.hasMajority(leader, group.nodes());
-        // The links of a slow node fail in turn, so no other leader would serve it for long.
-        if (isServing && view.links().affectsOnlySlowFollowers(leader)) {
+        // With packet loss, the links of a node fail in turn, so no other leader would serve it for long.
+        if (isServing && view.links().affectsOnlyImpairedFollowers(leader)) {
             return Optional.empty();
         }
         var successors = view.leaderSelection().rankedSuccessors(group).stream()
                 .filter(peer -> links.hasMajority(peer.node(), group.nodes()))
                 .filter(peer -> !isServing
-                        || (!view.links().declining().contains(peer.node())
+                        || (!view.links().impaired().contains(peer.node())
                                 && !view.links().hasSuspectedLink(peer.node())
                                 && !group.lags(peer)
                                 && !timers.awaitsRetry(peer.node(), view.nowMillis())))
@@ -48,7 +48,7 @@ final class LeaderReachability {
 
     /** The nodes that balancing may choose: those that this rule would not move the leadership away from. */
     static List<String> balancingTargets(MembershipView view, LedGroup group) {
-        if (view.links().affectsOnlySlowFollowers(group.leader())) {
+        if (view.links().affectsOnlyImpairedFollowers(group.leader())) {
             return group.nodes();
         }
         var candidates = candidates(view, group);
@@ -58,14 +58,14 @@ final class LeaderReachability {
                 .toList();
     }
 
-    /** The leader, and the members that may replace it. Even one that declines is better than a leader without service. */
+    /** The leader, and the members that may replace it. Even an impaired one is better than a leader without service. */
     private static List<String> candidates(MembershipView view, LedGroup group) {
         var links = view.links();
         var staying = view.leaderSelection().staying(group);
         boolean isServing = links.current().hasMajority(group.leader(), group.nodes());
         Predicate<Peer> mayLead = peer -> staying.contains(peer)
                 && peer.trust().permits(Duty.LEAD)
-                && !(isServing && links.declining().contains(peer.node()));
+                && !(isServing && links.impaired().contains(peer.node()));
         return group.members().stream()
                 .filter(peer -> group.isLeader(peer) || mayLead.test(peer))
                 .map(Peer::node)

@@ -15,15 +15,15 @@ import java.util.Set;
  * are counted instead of time, so that a pause of this process proves nothing about a link.
  *
  * @param current the links that have been blocked for several rounds, and still are
- * @param declining the nodes that decline leadership
- * @param slow the nodes that respond late or not at all over HTTP, as with packet loss
+ * @param declining the nodes that are the last choice of leader
+ * @param impaired the nodes that would hand over the leadership again
  * @param suspected for how many rounds each other link has been reported as blocked
  * @param remembered for how many more rounds each link counts as recently blocked, and needs no new confirmation
  */
 public record Reachability(
         LinkMatrix current,
         Set<String> declining,
-        Set<String> slow,
+        Set<String> impaired,
         Map<Link, Integer> suspected,
         Map<Link, Integer> remembered) {
 
@@ -64,19 +64,20 @@ public record Reachability(
         return new Reachability(
                 new LinkMatrix(nodes, blocked),
                 declines.collect(toSet()),
-                slow,
+                impaired,
                 Map.copyOf(suspects),
                 Map.copyOf(memory));
     }
 
-    public Reachability withSlow(Set<String> nodes) {
+    public Reachability withImpaired(Set<String> nodes) {
         return new Reachability(current, declining, nodes, suspected, remembered);
     }
 
-    /** Whether each recently blocked link, if any, ends at a slow node other than this leader. */
-    boolean affectsOnlySlowFollowers(String leader) {
+    /** Whether each recently blocked link, if any, ends at an impaired node other than this leader. */
+    boolean affectsOnlyImpairedFollowers(String leader) {
         return remembered.keySet().stream()
-                .allMatch(link -> !slow.contains(leader) && (slow.contains(link.from()) || slow.contains(link.to())));
+                .allMatch(link ->
+                        !impaired.contains(leader) && (impaired.contains(link.from()) || impaired.contains(link.to())));
     }
 
     /** Whether a link from or to the node awaits confirmation. Such a node may be less connected than the matrix says. */

@@ -9,7 +9,6 @@ public enum TransferReason {
     LATER_TERM("a joining peer has seen a later term"),
     FAILED_SERVICE("this node fails to serve"),
     SLOW_SERVICE("this node serves more slowly than the others"),
-    RECURRING_SLOWNESS("this node again serves more slowly than the others"),
     BLOCKED_LINK("another node is connected with more nodes"),
     DISTRUST("this replica is out of service");
 
@@ -25,6 +24,6 @@ public enum TransferReason {
 
     /** Whether the successor must first confirm that it is ready to lead. */
     public boolean needsConsent() {
-        return this == BALANCE || this == RECURRING_SLOWNESS;
+        return this == BALANCE;
     }
 }

@@ -33,6 +33,11 @@ public final class ProbeValve extends ValveBase {
         this.signature = signature;
     }
 
+    /** Whether this valve has answered the request. */
+    public static boolean isProbe(Request request) {
+        return request.getAttribute(UNLOGGED) != null;
+    }
+
     @Override
     public void invoke(Request request, Response response) throws IOException, ServletException {
         if (!REQUEST.target().equals(request.getServletPath()) || request.getHeader(HEADER) == null) {

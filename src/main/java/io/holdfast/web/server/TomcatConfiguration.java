@@ -1,6 +1,7 @@
 package io.holdfast.web.server;
 
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.RequestOutcomes;
 import io.holdfast.web.ProxyHeaders;
 import io.holdfast.web.routing.DisconnectDetection;
 import io.holdfast.web.routing.HttpProtocol;
@@ -24,7 +25,7 @@ class TomcatConfiguration {
     private static final int RESET_OVERHEAD = 21;
 
     /** Runs last, because Spring Boot adds valves of its own. */
-    private record ProblemReports(String node, JsonMapper mapper)
+    private record ProblemReports(String node, JsonMapper mapper, RequestOutcomes outcomes)
             implements WebServerFactoryCustomizer<TomcatServletWebServerFactory>, Ordered {
 
         @Override
@@ -32,6 +33,7 @@ class TomcatConfiguration {
             factory.setProtocol(HttpProtocol.class.getName());
             factory.setEngineValves(Stream.concat(Stream.of(new ProxyHeaders()), factory.getEngineValves().stream())
                     .toList());
+            factory.addEngineValves(new CompletionValve(outcomes));
             factory.addContextCustomizers(this::report);
             factory.addConnectorCustomizers(ProblemReports::passSlashes, ProblemReports::allowLongPolls);
         }
@@ -73,8 +75,13 @@ class TomcatConfiguration {
     }
 
     @Bean
+    RequestOutcomes requestOutcomes() {
+        return new RequestOutcomes();
+    }
+
+    @Bean
     WebServerFactoryCustomizer<TomcatServletWebServerFactory> problemReports(
-            CoordinationGroup coordinationGroup, JsonMapper mapper) {
-        return new ProblemReports(coordinationGroup.node(), mapper);
+            CoordinationGroup coordinationGroup, JsonMapper mapper, RequestOutcomes outcomes) {
+        return new ProblemReports(coordinationGroup.node(), mapper, outcomes);
     }
 }

@@ -77,6 +77,8 @@ class FailoverTest {
 
             assertThatThrownBy(() -> lookUp(reader, leader)).isInstanceOf(Unreachable.class);
             assertThat(health(reader)).containsEntry("state", "refusing").containsEntry("replica", true);
+            var outcomes = reader.outcomes.take();
+            assertThat(outcomes.failed()).hasSize(1).containsOnlyKeys(outcomes.served());
 
             address.moveTo(after.port());
             leader.writeBackAtLast();

@@ -33,6 +33,7 @@ import io.holdfast.cache.access.VictimSelection;
 import io.holdfast.cache.catalog.CacheCatalogCommand;
 import io.holdfast.cache.catalog.CacheCatalogResult.Defined;
 import io.holdfast.cache.partition.CachePrimitive;
+import io.holdfast.cluster.RequestOutcomes;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
 import io.holdfast.redis.RedisCalls;
@@ -62,6 +63,7 @@ final class RedisCacheFixture implements AutoCloseable {
     final ReplicaDataGroups groups =
             new ReplicaDataGroups(1, List.of(CachePrimitive.CACHE), List.of(new LookupLeases()));
     final CommandTimeout timeout = new CommandTimeout();
+    final RequestOutcomes outcomes = new RequestOutcomes();
     final RedisStore store;
     final WriteBack writeBack;
     final RedisBackingStore backing;
@@ -93,7 +95,7 @@ final class RedisCacheFixture implements AutoCloseable {
         keys = store.keys(cluster);
         writeBack = new WriteBack(
                 consensus, groups, store, VictimSelection.BY_WRITE_ORDER, properties, new SimpleMeterRegistry());
-        backing = new RedisBackingStore(consensus, store);
+        backing = new RedisBackingStore(consensus, store, outcomes);
         var entryRouter = new EntryRouter(groups);
         entryAccess = new ReadThrough(new DirectEntryAccess(entryRouter), entryRouter, backing);
     }

@@ -1,25 +1,66 @@
 package io.holdfast.raft.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
+import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.storage.SyncTimer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.LifeCycle;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class DiskLatencyTest {
 
     private final DiskLatency disk = new DiskLatency();
     private final SyncTimer syncs = new SyncTimer();
+    private final LocalGroup group = mock(RETURNS_DEEP_STUBS);
+    private final RaftLog log = group.division().getRaftLog();
     private long nowMillis;
+
+    @BeforeEach
+    void run() {
+        when(group.name()).thenReturn("data-0");
+        when(group.division().getInfo().getLifeCycleState()).thenReturn(LifeCycle.State.RUNNING);
+        when(log.getFlushIndex()).thenReturn(7L);
+    }
 
     @Test
     void stallLastsOnlyWhileALogWaitsAtOneIndex() {
-        assertThat(List.of(waitAt(5), waitAt(5), waitAt(5), waitAt(6), waitAt(6)))
-                .containsExactly(0L, 250L, 500L, 0L, 250L);
-        assertThat(disk.stallMillis(List.of(), 250)).isZero();
-        assertThat(waitAt(6)).isZero();
+        when(log.getFlushIndex()).thenReturn(5L, 5L, 5L, 6L, 6L, 8L);
+        when(log.getLastEntryTermIndex()).thenReturn(TermIndex.valueOf(1, 8));
+
+        assertThat(stalls(6)).containsExactly(0L, 250L, 500L, 0L, 250L, 0L);
         assertThat(disk.recentStallMillis()).isEqualTo(750);
+    }
+
+    @Test
+    void stallIsMeasuredWithoutTheLockOfTheLog() {
+        when(log.getLastCommittedIndex()).thenReturn(7L);
+        when(log.getLastEntryTermIndex())
+                .thenReturn(TermIndex.valueOf(1, 8))
+                .thenThrow(new AssertionError("the log is locked"));
+
+        assertThat(stalls(9)).endsWith(2_000L);
+    }
+
+    @Test
+    void logThatIsReplacedUpToItsFlushIndexIsNotStalled() {
+        when(log.getLastCommittedIndex()).thenReturn(6L, 7L);
+        when(log.getLastEntryTermIndex()).thenReturn(TermIndex.valueOf(1, 8), TermIndex.valueOf(2, 7));
+
+        assertThat(stalls(9)).containsOnly(0L);
+    }
+
+    @Test
+    void nodeWithoutReplicasHasNoMeasurement() {
+        assertThat(disk.stallMillis(List.of(), 250)).isEqualTo(-1);
     }
 
     @Test
@@ -28,57 +69,13 @@ class DiskLatencyTest {
         assertThat(sync(9, 2)).isEqualTo(2);
         assertThat(sync(4, 500)).isEqualTo(2);
         assertThat(sync(1, 500)).isEqualTo(500);
-        assertThat(disk.syncMillis(syncs.totals(), nowMillis + 61_000)).isEqualTo(-1);
+        assertThat(disk.syncMillis(syncs.totals(), nowMillis + 21_000)).isEqualTo(-1);
     }
 
-    @Test
-    void discardedChecksLeaveNoHistoryButStillMeasureAStall() {
-        sync(9, 2);
-        for (int check = 0; check < 9; check++) {
-            assertThat(waitAt(5)).isEqualTo(250L * check);
-            syncs.record(TimeUnit.MILLISECONDS.toNanos(500));
-            disk.discardLatest(syncs.totals());
-
-            assertThat(disk.syncMillis(syncs.totals(), nowMillis)).isEqualTo(2);
-            assertThat(disk.recentStallMillis()).isZero();
-        }
-    }
-
-    @Test
-    void syncsAtTheOnsetOfACpuShortageDoNotOutlastIt() {
-        sync(6, 2);
-        sync(3, 500);
-        disk.discardLatest(syncs.totals());
-
-        assertThat(disk.syncMillis(syncs.totals(), 64_500)).isEqualTo(-1);
-    }
-
-    @Test
-    void fastestSyncIsSlowOnlyIfAllRecentOnesWere() {
-        assertThat(fastestOf(8, 400)).isEqualTo(-1);
-        assertThat(fastestOf(1, 400, 2, 400)).isEqualTo(2);
-        assertThat(fastestOf(8, 400)).isEqualTo(2);
-        assertThat(fastestOf(1, 400)).isEqualTo(400);
-
-        disk.discardLatest(syncs.totals());
-        assertThat(fastestOf(1)).isEqualTo(400);
-        assertThat(fastestOf(60)).isEqualTo(-1);
-    }
-
-    private long fastestOf(int rounds, long... syncMillis) {
-        long result = 0;
-        for (int round = 0; round < rounds; round++) {
-            for (long millis : syncMillis) {
-                syncs.record(TimeUnit.MILLISECONDS.toNanos(millis));
-            }
-            nowMillis += 1_000;
-            result = disk.fastestSyncMillis(syncs, nowMillis);
-        }
-        return result;
-    }
-
-    private long waitAt(long index) {
-        return disk.stallMillis(List.of(new DiskLatency.Position("data-0", index)), 250);
+    private List<Long> stalls(int checks) {
+        return Stream.generate(() -> disk.stallMillis(List.of(group), 250))
+                .limit(checks)
+                .toList();
     }
 
     private long sync(int rounds, long millis) {

@@ -2,124 +2,95 @@ package io.holdfast.raft.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cluster.Symptom.Cause;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HandoverPolicyTest {
 
     private static final long TICK_MILLIS = 250;
 
-    private final HandoverPolicy policy = new HandoverPolicy("n1");
+    private final HandoverPolicy policy = new HandoverPolicy(false);
     private long nowMillis;
 
-    @Test
-    void recurringImpairmentDoublesTheTimeInWhichLeadershipIsDeclined() {
-        assertThat(List.of(declinedMillis(), declinedMillis(), declinedMillis()))
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void probationDoublesWithEachRecurrence(boolean isPause) {
+        assertThat(List.of(probationMillis(isPause), probationMillis(isPause), probationMillis(isPause)))
                 .containsExactly(60_000L, 120_000L, 240_000L);
 
-        offers(Map.of(), false, 600_000);
-        assertThat(declinedMillis()).isEqualTo(60_000);
+        offers(false, 480_000);
+        assertThat(probationMillis(isPause)).isEqualTo(60_000);
     }
 
     @Test
-    void onlyARecurringImpairmentWaitsForAWillingSuccessor() {
-        offers(verdict("n1", Cause.SLOW_DISK), true, 30_000);
-        assertThat(policy.isRecurrence()).isFalse();
-
-        for (long healthyMillis : List.of(5_000L, 500_000L)) {
-            offers(Map.of(), false, healthyMillis);
-            offers(verdict("n1", Cause.SLOW_DISK), true, TICK_MILLIS);
-            assertThat(policy.isRecurrence()).isTrue();
-        }
-
-        offers(Map.of(), false, 5_000);
-        offers(verdict("n1", Cause.SLOW_RESPONSES), true, 5_000);
-        assertThat(policy.isRecurrence()).isFalse();
-
-        offers(Map.of(), false, 720_000);
-        offers(verdict("n1", Cause.SLOW_DISK), true, TICK_MILLIS);
-        assertThat(policy.isRecurrence()).isFalse();
-    }
-
-    @Test
-    void recoveredNodeDeclinesOnlyBalancingUnlessItsFaultHasRecurred() {
-        for (boolean hasRecurred : List.of(false, true)) {
-            offers(verdict("n1", Cause.AUDIT), true, 2_000);
+    void frequentFaultsExtendTheProbationWithoutDoublingIt() {
+        for (int fault = 0; fault < 100; fault++) {
+            offers(true, 4_000);
+            offers(false, 12_000);
             assertThat(policy.declinesLeadership()).isTrue();
-
-            offers(Map.of(), false, 5_000);
-            assertThat(policy.withholdsConsent()).isTrue();
-            assertThat(policy.declinesLeadership()).isEqualTo(hasRecurred);
         }
-    }
 
-    @Test
-    void followerDeclinesOnlyWhileItIsImpaired() {
-        assertThat(offers(verdict("n1", Cause.SLOW_DISK), false, 5_000)).isZero();
-        assertThat(policy.withholdsConsent()).isTrue();
-
-        offers(Map.of(), false, TICK_MILLIS);
-        assertThat(policy.withholdsConsent()).isFalse();
-    }
-
-    @Test
-    void offersThatFindNoSuccessorBecomeRare() {
-        assertThat(offers(verdict("n1", Cause.AUDIT), true, 30_000)).isEqualTo(5);
-        assertThat(offers(verdict("n1", Cause.AUDIT), true, 60_000)).isEqualTo(2);
+        assertThat(probationMillis(false)).isEqualTo(60_000);
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SLOW_RESPONSES", "HTTP_BLOCKED", "HTTP_TIMEOUT"})
-    void overloadThatCameWithTheLeadershipIsNotPassedOnButAFailureIs(Cause symptom) {
-        offers(verdict("n2", symptom), false, 15_000);
+    @ValueSource(booleans = {true, false})
+    void onlyARestartedNodeIsOnProbationWhileItIsCold(boolean hasRestarted) {
+        var started = new HandoverPolicy(hasRestarted);
 
-        assertThat(offers(verdict("n1", symptom), true, 3_600_000)).isZero();
-        assertThat(offers(verdict("n1", Cause.SLOW_RESPONSES), true, 60_000)).isZero();
-        assertThat(offers(verdict("n1", Cause.AUDIT), true, TICK_MILLIS)).isOne();
+        started.tick(false, false, true, 0);
+        assertThat(started.declinesLeadership()).isEqualTo(hasRestarted);
+
+        started.tick(false, false, false, 20_000);
+        assertThat(started.declinesLeadership()).isFalse();
     }
 
     @Test
-    void slownessOfAFollowerDoesNotKeepASlowLeader() {
-        offers(Map.of(), true, 60_000);
-        offers(verdict("n2", Cause.SLOW_RESPONSES), true, 5_000);
+    void onlyAnImpairmentDuringTheProbationIsARelapse() {
+        offers(true, 30_000);
+        assertThat(policy.hasRelapsed()).isFalse();
 
-        assertThat(offers(verdict("n1", Cause.SLOW_RESPONSES), true, TICK_MILLIS))
-                .isOne();
+        offers(false, 5_000);
+        offers(true, 30_000);
+        assertThat(policy.hasRelapsed()).isTrue();
+
+        offers(false, 60_000);
+        offers(true, TICK_MILLIS);
+        assertThat(policy.hasRelapsed()).isFalse();
     }
 
     @Test
-    void transfersThatKeepFailingBecomeRarerWithoutLimit() {
+    void offersThatFindNoSuccessorAreRepeatedEverySecond() {
+        assertThat(offers(true, 30_000)).isEqualTo(30);
+    }
+
+    @Test
+    void transfersThatDoNotHelpBecomeRarerWithoutLimit() {
         int attempts = 0;
         while (nowMillis < 3_600_000) {
-            attempts += offers(verdict("n1", Cause.AUDIT), true, TICK_MILLIS);
-            policy.onFailure();
+            attempts += offers(true, TICK_MILLIS);
+            policy.onAttempt();
         }
 
         assertThat(attempts).isEqualTo(12);
     }
 
-    private long declinedMillis() {
-        offers(verdict("n1", Cause.HTTP_BLOCKED), true, 5_000);
+    private long probationMillis(boolean isPause) {
+        policy.tick(!isPause, isPause, false, nowMillis);
         long start = nowMillis;
-        while (policy.withholdsConsent()) {
-            offers(Map.of(), false, TICK_MILLIS);
+        while (policy.declinesLeadership()) {
+            offers(false, TICK_MILLIS);
         }
         return nowMillis - start;
     }
 
-    private static Map<String, Impairment> verdict(String node, Cause cause) {
-        return Map.of(node, new Impairment(cause, "", false));
-    }
-
-    private int offers(Map<String, Impairment> verdicts, boolean leads, long millis) {
+    private int offers(boolean isImpaired, long millis) {
         int offers = 0;
         for (long end = nowMillis + millis; nowMillis < end; ) {
             nowMillis += TICK_MILLIS;
-            offers += policy.tick(verdicts, leads ? 1 : 0, nowMillis) ? 1 : 0;
+            offers += policy.tick(isImpaired, false, false, nowMillis) ? 1 : 0;
         }
         return offers;
     }

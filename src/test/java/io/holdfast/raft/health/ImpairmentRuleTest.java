@@ -8,6 +8,7 @@ import io.holdfast.raft.peer.ServiceReport;
 import io.holdfast.raft.peer.ServiceReport.Cpu;
 import io.holdfast.raft.peer.ServiceReport.Load;
 import io.holdfast.raft.peer.ServiceReport.ProbeResult;
+import io.holdfast.raft.peer.ServiceReport.Requests;
 import io.holdfast.raft.peer.ServiceReport.Threads;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.Seeds;
@@ -38,20 +39,19 @@ class ImpairmentRuleTest {
         boolean isCold;
         Load load = Load.NORMAL;
         Threads threads = Threads.AVAILABLE;
-        boolean isPaused;
         boolean forwards = true;
         long portWaitMillis;
         boolean hadBacklog;
         long stallMillis;
         long recentStallMillis;
         long syncMillis = 2;
-        long fastestSyncMillis = 1;
         String auditFailure;
+        String requestFailure;
 
         ServiceReport report() {
             return new ServiceReport(
                     isCold,
-                    isPaused,
+                    false,
                     new Cpu(load, 10),
                     threads,
                     forwards,
@@ -60,9 +60,10 @@ class ImpairmentRuleTest {
                     stallMillis,
                     recentStallMillis,
                     syncMillis,
-                    fastestSyncMillis,
+                    -1,
                     auditFailure,
-                    List.copyOf(probes.values()));
+                    List.copyOf(probes.values()),
+                    new Requests(List.of(), requestFailure));
         }
     }
 
@@ -83,16 +84,22 @@ class ImpairmentRuleTest {
             assertThat(verdicts).containsOnlyKeys(faulty);
             assertThat(verdicts.get(faulty).cause()).isEqualTo(cause);
             assertThat(verdicts.get(faulty).isUnready())
-                    .isEqualTo(Set.of(Cause.AUDIT, Cause.STALLED_DISK, Cause.CLOCK, Cause.CERTIFICATE, Cause.FORWARDING)
+                    .isEqualTo(Set.of(
+                                    Cause.AUDIT,
+                                    Cause.STALLED_DISK,
+                                    Cause.CLOCK,
+                                    Cause.CERTIFICATE,
+                                    Cause.FORWARDING,
+                                    Cause.REQUESTS)
                             .contains(cause));
             assertThat(verdicts.get(faulty).finding(faulty).summary()).startsWith(faulty);
         });
     }
 
     @Test
-    void anyFaultsLeaveANodeReadyAndOnlyAMinoritySlow() {
+    void anyFaultsLeaveOnlyAMinorityUnreadyOrSlow() {
         SEEDS.forEach(seed -> {
-            var random = create(seed);
+            var random = seed % 2 == 0 ? create(seed) : createWithGroups(seed, 1);
             for (int faults = random.nextInt(12); faults > 0; faults--) {
                 plant(
                         "n" + (1 + random.nextInt(nodes.size())),
@@ -102,12 +109,12 @@ class ImpairmentRuleTest {
 
             var verdicts = judge("n1").values();
 
-            assertThat(verdicts).filteredOn(Impairment::isUnready).hasSizeLessThan(nodes.size());
-            assertThat(2
-                            * verdicts.stream()
-                                    .filter(verdict -> verdict.cause().isSlowness())
-                                    .count())
-                    .isLessThan(nodes.size());
+            int minority = (nodes.size() - 1) / 2;
+            assertThat(verdicts).filteredOn(Impairment::isUnready).hasSizeLessThanOrEqualTo(minority);
+            assertThat(verdicts)
+                    .filteredOn(verdict ->
+                            Set.of(Cause.SLOW_DISK, Cause.SLOW_RESPONSES).contains(verdict.cause()))
+                    .hasSizeLessThanOrEqualTo(minority);
         });
     }
 
@@ -143,34 +150,57 @@ class ImpairmentRuleTest {
     }
 
     @Test
-    void delaysAmongNodesThatAreEquallyShortOfCpuTimeImpairNone() {
+    void unevenLoadImpairsNoNode() {
         SEEDS.forEach(seed -> {
-            var random = create(seed);
+            var random = createWithGroups(seed, 1);
             nodes.forEach((node, member) -> {
-                if (random.nextBoolean()) {
-                    member.load = Load.CONSTRAINED;
-                    member.isPaused = random.nextBoolean();
-                    member.stallMillis = random.nextLong(5_000);
-                    member.portWaitMillis = random.nextLong(15_000);
-                    forOthers(node, other -> {
-                        probe(other, node, 0, random.nextInt(60), random.nextBoolean() ? Cause.HTTP_TIMEOUT : null);
-                        probe(node, other, 0, random.nextInt(60), random.nextBoolean() ? Cause.HTTP_TIMEOUT : null);
-                    });
+                member.load = Load.values()[random.nextInt(Load.values().length)];
+                if (member.load == Load.NORMAL) {
+                    return;
                 }
+                member.portWaitMillis = random.nextLong(15_000);
+                if (member.load != Load.SATURATED) {
+                    member.stallMillis = random.nextLong(5_000);
+                    member.recentStallMillis = random.nextLong(8_000);
+                    member.syncMillis = random.nextLong(900);
+                }
+                long delayMillis = random.nextLong(2_000);
+                forOthers(node, other -> {
+                    probe(
+                            other,
+                            node,
+                            delayMillis,
+                            random.nextInt(60),
+                            random.nextBoolean() ? Cause.HTTP_TIMEOUT : null);
+                    probe(
+                            node,
+                            other,
+                            delayMillis,
+                            random.nextInt(60),
+                            random.nextBoolean() ? Cause.HTTP_TIMEOUT : null);
+                });
             });
-            // An observer that causes timeouts by itself has them with all of its targets.
+            // An observer's own delay affects all of its probes.
             nodes.values().stream()
-                    .filter(member -> member.load == Load.CONSTRAINED)
-                    .forEach(member -> member.probes.replaceAll(
-                            (target, seen) -> new ProbeResult(target, 0, seen.failedRounds(), false, seen.failure())));
+                    .filter(member -> member.load != Load.NORMAL)
+                    .forEach(member -> member.probes.replaceAll((target, seen) ->
+                            new ProbeResult(target, 2_000, seen.failedRounds(), false, seen.failure())));
 
             assertThat(judge("n1")).isEmpty();
         });
     }
 
+    @Test
+    void busyObserverStillFindsASlowNode() {
+        plant("n2", Cause.SLOW_RESPONSES, create(1, 3, 3));
+        nodes.get("n1").load = Load.SATURATED;
+
+        assertThat(judge("n1")).containsOnlyKeys("n2");
+    }
+
     @ParameterizedTest
     @EnumSource(
-            names = {"HTTP_ERROR", "CERTIFICATE", "CLOCK", "SECRET", "AUDIT", "STALLED_DISK", "SLOW_DISK", "THREADS"})
+            names = {"HTTP_ERROR", "CERTIFICATE", "CLOCK", "SECRET", "AUDIT", "STALLED_DISK", "THREADS", "REQUESTS"})
     void shortageOfCpuTimeHidesNoFailure(Cause cause) {
         plant("n1", cause, create(1));
         for (var node : nodes.values()) {
@@ -204,56 +234,6 @@ class ImpairmentRuleTest {
         plant("n1", Cause.HTTP_TIMEOUT, create(1));
         nodes.get("n1").hadBacklog = true;
 
-        assertThat(judge("n1").get("n1").cause()).isEqualTo(Cause.HTTP_BLOCKED);
-    }
-
-    @Test
-    void throttledNodeHasNoSlowDiskIfOneRecentSyncWasFast() {
-        create(1);
-        nodes.get("n1").load = Load.CONSTRAINED;
-        nodes.get("n1").syncMillis = 400;
-
-        assertThat(judge("n1")).isEmpty();
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"SLOW_RESPONSES", "HTTP_BLOCKED", "HTTP_TIMEOUT"})
-    void starvationIsNamedOnceItHasAnEffect(Cause effect) {
-        var random = create(1);
-        nodes.get("n1").load = Load.STARVED;
-        assertThat(judge("n1")).isEmpty();
-
-        plant("n1", effect, random);
-        assertThat(judge("n1").get("n1").detail()).contains("10 % of a CPU core");
-    }
-
-    @Test
-    void starvedNodeThatCannotForwardIsUnreadyForItsLackOfCpuTime() {
-        plant("n2", Cause.FORWARDING, create(1));
-        nodes.get("n2").load = Load.STARVED;
-
-        var verdict = judge("n1").get("n2");
-
-        assertThat(verdict.detail()).contains("CPU");
-        assertThat(verdict.isUnready()).isTrue();
-    }
-
-    @Test
-    void observerThatIsShortOfCpuTimeCountsIfItsOtherProbesAreSteady() {
-        plant("n1", Cause.HTTP_TIMEOUT, create(1));
-        forOthers("n1", other -> nodes.get(other).load = Load.CONSTRAINED);
-
-        assertThat(judge("n1")).containsOnlyKeys("n1");
-    }
-
-    @Test
-    void starvedNodeIsImpairedAfterADelayOfOneSecondUnlessItIsCold() {
-        create(1);
-        nodes.get("n1").load = Load.STARVED;
-        nodes.get("n1").portWaitMillis = 1_000;
-        assertThat(judge("n1")).containsOnlyKeys("n1");
-
-        nodes.get("n1").isCold = true;
         assertThat(judge("n1")).isEmpty();
     }
 
@@ -388,15 +368,6 @@ class ImpairmentRuleTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"STALLED_DISK", "SLOW_DISK", "HTTP_BLOCKED", "HTTP_TIMEOUT"})
-    void pausesOfAProcessAreNamedInsteadOfTheirEffects(Cause effect) {
-        plant("n1", effect, create(1));
-        nodes.get("n1").isPaused = true;
-
-        assertThat(judge("n1").get("n1").detail()).contains("paused");
-    }
-
-    @ParameterizedTest
     @EnumSource(names = {"HTTP_BLOCKED", "HTTP_TIMEOUT", "HTTP_ERROR", "SLOW_DISK"})
     void nodeThatCannotForwardIsUnreadyDespiteAMilderFault(Cause milder) {
         Seeds.count(100).forEach(seed -> {
@@ -409,14 +380,6 @@ class ImpairmentRuleTest {
             assertThat(verdict.cause()).isEqualTo(Cause.FORWARDING);
             assertThat(verdict.isUnready()).isTrue();
         });
-    }
-
-    @Test
-    void pausesOfAllProcessesImpairNone() {
-        create(1);
-        nodes.values().forEach(node -> node.isPaused = true);
-
-        assertThat(judge("n1")).isEmpty();
     }
 
     @Test
@@ -446,7 +409,7 @@ class ImpairmentRuleTest {
     }
 
     private SplittableRandom create(long seed) {
-        return create(seed, 3, 7);
+        return create(seed, 3, 16);
     }
 
     /** Creates healthy nodes that are all members of one group. */
@@ -468,10 +431,8 @@ class ImpairmentRuleTest {
             case THREADS -> member.threads = random.nextBoolean() ? Threads.EXHAUSTED : Threads.LOST;
             case AUDIT -> member.auditFailure = "no space";
             case STALLED_DISK -> member.stallMillis = random.nextLong(5_000, 7_000);
-            case SLOW_DISK -> {
-                member.syncMillis = random.nextLong(100, 400);
-                member.fastestSyncMillis = 100;
-            }
+            case SLOW_DISK -> member.syncMillis = random.nextLong(100, 400);
+            case REQUESTS -> member.requestFailure = "its lookups fail";
             case SLOW_RESPONSES ->
                 forOthers(node, other -> {
                     probe(other, node, random.nextLong(200, 900), 0, null);

@@ -112,7 +112,7 @@ class RestartPolicyTest {
 
     private static LinkReport report(String node, Threads threads, String... unreached) {
         var service = new ServiceReport(
-                false, false, ServiceReport.Cpu.UNKNOWN, threads, true, 0, false, 0, 0, 1, 1, null, List.of());
+                false, false, ServiceReport.Cpu.UNKNOWN, threads, true, 0, false, 0, 0, 1, 1, null, List.of(), null);
         return new LinkReport(node, 0, List.of(unreached), List.of(), false, service);
     }
 }

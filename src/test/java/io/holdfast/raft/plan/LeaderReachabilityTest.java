@@ -113,7 +113,7 @@ class LeaderReachabilityTest {
             cluster.run(ROUNDS_TO_SETTLE);
             var leader = cluster.coordinationLeader();
             var lossy = leader.equals("n1") ? "n2" : "n1";
-            cluster.slow.add(lossy);
+            cluster.impaired.add(lossy);
 
             for (var link : cluster.links()) {
                 if (link.from().equals(lossy)) {
@@ -130,12 +130,12 @@ class LeaderReachabilityTest {
         var cluster = new LinkedCluster(5, new Random(1));
         var permanent = new Link("n1", "n3");
         cluster.run(ROUNDS_TO_SETTLE);
-        cluster.declining.addAll(List.of("n2", "n4", "n5"));
+        cluster.impaired.addAll(List.of("n2", "n4", "n5"));
         cluster.block(Set.of(permanent));
         cluster.run(ROUNDS_TO_SERVE);
         assertThat(cluster.leaders()).containsAnyOf("n1", "n3");
 
-        cluster.declining.clear();
+        cluster.impaired.clear();
         cluster.block(Set.of(permanent, new Link("n4", "n5")));
         cluster.run(Reachability.ROUNDS_TO_CONFIRM - 1);
 
@@ -156,11 +156,25 @@ class LeaderReachabilityTest {
     }
 
     @Test
-    void nodeThatDeclinesLeadsOnlyIfNoOtherCanServe() {
+    void nodeOnProbationWorksAroundABlockedLinkButIsNotChosenForBalance() {
+        var cluster = new LinkedCluster(3, new Random(1));
+        cluster.declining.addAll(List.of("n1", "n2", "n3"));
+        cluster.block(Set.of(new Link("n1", "n3")));
+        cluster.run(ROUNDS_TO_SERVE);
+        assertThat(cluster.leaders()).containsExactly("n2");
+
+        cluster.block(Set.of());
+        cluster.run(Reachability.ROUNDS_REMEMBERED + ROUNDS_TO_SETTLE);
+
+        assertThat(cluster.leaders()).containsExactly("n2");
+    }
+
+    @Test
+    void impairedNodeLeadsOnlyIfNoOtherCanServe() {
         Seeds.count(10).thorough(30).forEach(seed -> {
             var cluster = new LinkedCluster(3, new Random(seed));
             cluster.run(ROUNDS_TO_SETTLE);
-            cluster.declining.addAll(List.of("n1", "n2"));
+            cluster.impaired.addAll(List.of("n1", "n2"));
 
             cluster.block(Set.of(new Link("n1", "n3")));
             assertThat(cluster.run(ROUNDS_TO_SETTLE)).isZero();

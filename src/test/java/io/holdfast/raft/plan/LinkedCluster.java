@@ -32,7 +32,7 @@ final class LinkedCluster {
 
     final List<String> nodes;
     final Set<String> declining = new HashSet<>();
-    final Set<String> slow = new HashSet<>();
+    final Set<String> impaired = new HashSet<>();
 
     private final Random random;
     private final Map<Integer, String> leaders = new TreeMap<>();
@@ -72,7 +72,7 @@ final class LinkedCluster {
         for (int round = 0; round < rounds; round++) {
             nowMillis += 1_000;
             nodes.forEach(node -> reachability.compute(
-                    node, (_, known) -> known.next(reportsAt(node)).withSlow(slow)));
+                    node, (_, known) -> known.next(reportsAt(node)).withImpaired(impaired)));
             List.copyOf(leaders.keySet()).forEach(this::lead);
         }
         return transfers - before;
