@@ -327,19 +327,7 @@ public final class MessageQueue {
 
     /** Returns the state of a message without receiving it, or nothing if this queue exists and has no such message. */
     public Optional<MessageStatus> peek(String id) {
-        return details(id).map(MessageDetails::status);
-    }
-
-    /** Like {@link #peek}, but also returns the deadlines and attributes of the message. */
-    public Optional<MessageDetails> details(String id) {
         return endpoint.peek(id);
-    }
-
-    /** Returns up to the given number of delayed messages, by shard and in send order, without their attributes. */
-    public List<MessageDetails> delayedMessages(int limit) {
-        return Pages.read(cluster, endpoint.path("/messages"), Map.of("state", "delayed", "limit", limit)).stream()
-                .map(MessageDetails::of)
-                .toList();
     }
 
     /** Ends the delay or backoff of a message. */

@@ -48,11 +48,11 @@ record QueueEndpoint(ClusterClient cluster, String name, String consumer, Guard 
         return List.of(cluster.send(Request.get(path("")).within(limit)).json());
     }
 
-    Optional<MessageDetails> peek(String id) {
+    Optional<MessageStatus> peek(String id) {
         var reply = cluster.send(
                 Request.get(Request.path("queues", name, "messages", id)).accepting(404));
         if (reply.status() != 404) {
-            return Optional.of(MessageDetails.of(reply.json()));
+            return Optional.of(MessageStatus.of(reply.json()));
         }
         // An unknown queue must not look like an acknowledged message.
         if (!reply.problem().code().equals("message-unknown")) {

@@ -103,14 +103,6 @@ final class QueueManagementOperations {
             var id = queue.send(MESSAGE);
             c.returns(Optional.of(new MessageStatus("ready", 0, 0, "", "")), () -> queue.peek(id));
         });
-        add("MessageQueue.details(String)", (c, queue) -> {
-            var id = queue.send(MESSAGE.attribute("a", "b"));
-            c.returns("b", () -> queue.details(id).orElseThrow().attributes().get("a"));
-        });
-        add("MessageQueue.delayedMessages(int)", (c, queue) -> {
-            var ids = queue.sendAll(List.of(MESSAGE, MESSAGE.delay(HOUR)));
-            c.returns(ids.get(1), () -> queue.delayedMessages(1).get(0).id());
-        });
         add("MessageQueue.deliverNow(String)", (c, queue) -> {
             var id = queue.send(MESSAGE.delay(HOUR));
             c.call(

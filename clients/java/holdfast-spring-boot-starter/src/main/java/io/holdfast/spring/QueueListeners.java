@@ -41,9 +41,6 @@ final class QueueListeners
     /** By queue. Temporary subscriptions have no schedules, so they can share one. */
     private final Map<String, ScheduleRouter> routers = new TreeMap<>();
 
-    /** By queue. */
-    private final Map<String, DeferredMessages> deferrals = new TreeMap<>();
-
     /** Includes workers that are still stopping, so that a shutdown waits for them too. */
     private final List<QueueWorker> workers = new CopyOnWriteArrayList<>();
 
@@ -81,8 +78,6 @@ final class QueueListeners
         found.stream()
                 .collect(Collectors.groupingBy(ListenerEndpoint::queue))
                 .forEach((queue, competing) -> routers.put(queue, new ScheduleRouter(competing, this::isRunning)));
-        routers.forEach(
-                (queue, router) -> deferrals.put(queue, new DeferredMessages(() -> queues.resolve(queue), router)));
         if (isPartialContext) {
             return;
         }
@@ -141,21 +136,13 @@ final class QueueListeners
         latest.put(id, started);
         for (var endpoint : endpoints.get(id)) {
             var source = endpoint.open(deadline);
-            var deferred = deferrals.get(endpoint.queue());
             for (int number = 1; number <= endpoint.concurrency(); number++) {
                 var worker = new QueueWorker(
-                        endpoint,
-                        routers.get(endpoint.queue()),
-                        deferred,
-                        source,
-                        observations,
-                        number,
-                        () -> stop(id));
+                        endpoint, routers.get(endpoint.queue()), source, observations, number, () -> stop(id));
                 workers.add(worker);
                 started.add(worker);
                 worker.startAfter(predecessors);
             }
-            deferred.resume(endpoint);
         }
     }
 

@@ -38,7 +38,6 @@ final class QueueWorker implements Runnable {
 
     private final ListenerEndpoint endpoint;
     private final ScheduleRouter router;
-    private final DeferredMessages deferred;
     private final ListenerSource queue;
     private final ObservationRegistry observations;
     private final Runnable stopListener;
@@ -67,14 +66,12 @@ final class QueueWorker implements Runnable {
     QueueWorker(
             ListenerEndpoint endpoint,
             ScheduleRouter router,
-            DeferredMessages deferred,
             ListenerSource queue,
             ObservationRegistry observations,
             int number,
             Runnable stopListener) {
         this.endpoint = endpoint;
         this.router = router;
-        this.deferred = deferred;
         method = endpoint.method();
         this.queue = queue;
         this.observations = observations;
@@ -158,6 +155,7 @@ final class QueueWorker implements Runnable {
         }
         predecessors = List.of();
         while (!isStopping) {
+            router.waiting.remove(message -> router.route(endpoint, message).isPresent(), this::release);
             var messages = receive();
             startNanos.clear();
             messages.forEach(message -> message.keepHidden(new Loss(this, message)));
@@ -170,6 +168,7 @@ final class QueueWorker implements Runnable {
             }
         }
         acknowledge(done);
+        router.waiting.remove(message -> true, this::release);
     }
 
     /** Waits until the method is below its concurrency. Returns false if its listener or this worker is stopped. */
@@ -309,12 +308,8 @@ final class QueueWorker implements Runnable {
         if (target.isPresent()) {
             return process(target.get(), List.of(message), this::acknowledge);
         }
-        if (isStopping) {
-            release(message);
-            return false;
-        }
-        if (router.hasListener(message)) {
-            settle(message, () -> deferred.defer(endpoint, message));
+        if (isStopping || router.hasListener(message)) {
+            settle(message, () -> router.waiting.add(message));
             return false;
         }
         // Not a dead letter at once, because another version of the application may have the method.

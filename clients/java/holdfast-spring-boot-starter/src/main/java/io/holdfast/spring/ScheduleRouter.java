@@ -17,6 +17,8 @@ import org.springframework.util.Assert;
  */
 final class ScheduleRouter {
 
+    final WaitingMessages waiting = new WaitingMessages();
+
     private final List<ListenerEndpoint> endpoints;
     private final Predicate<String> isRunning;
     private final Map<ListenerMethod, Semaphore> permits = new HashMap<>();
@@ -44,7 +46,7 @@ final class ScheduleRouter {
 
     /** Returns a running method for the message, and prefers the receiver. */
     Optional<ListenerEndpoint> route(ListenerEndpoint receiver, ReceivedMessage message) {
-        var candidates = candidates(message.attributes());
+        var candidates = candidates(message);
         return candidates.contains(receiver)
                 ? Optional.of(receiver)
                 : candidates.stream().filter(this::isRunning).findFirst();
@@ -52,18 +54,7 @@ final class ScheduleRouter {
 
     /** Returns whether the message has a listener, even a stopped one. */
     boolean hasListener(ReceivedMessage message) {
-        return !candidates(message.attributes()).isEmpty();
-    }
-
-    /** Returns whether a message with the given attributes may run the method. */
-    boolean accepts(ListenerEndpoint endpoint, Map<String, String> attributes) {
-        return candidates(attributes).contains(endpoint);
-    }
-
-    /** Returns whether a listener can receive messages for another one, which can be stopped separately. */
-    boolean isShared() {
-        return endpoints.stream().map(ListenerEndpoint::id).distinct().count() > 1
-                && endpoints.stream().anyMatch(endpoint -> !endpoint.schedules().isEmpty());
+        return !candidates(message).isEmpty();
     }
 
     boolean isRunning(ListenerEndpoint endpoint) {
@@ -79,7 +70,8 @@ final class ScheduleRouter {
      * Returns the methods that have declared the message's schedule, here or in another instance, or else those without
      * schedules. A sole method also gets other messages, except those that another method has declared.
      */
-    private List<ListenerEndpoint> candidates(Map<String, String> attributes) {
+    private List<ListenerEndpoint> candidates(ReceivedMessage message) {
+        var attributes = message.attributes();
         var owners = ownersOf(ScheduleDeclaration::name, attributes.getOrDefault(ScheduleDeclaration.ATTRIBUTE, ""));
         if (owners.isEmpty()) {
             owners = ownersOf(ScheduleDeclaration::method, attributes.getOrDefault(ScheduleDeclaration.METHOD, ""));

@@ -1,21 +1,13 @@
 package io.holdfast.spring;
 
-import static io.holdfast.client.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.client.Content;
 import io.holdfast.client.Holdfast;
-import io.holdfast.client.Message;
-import io.holdfast.client.MessageDetails;
 import io.holdfast.client.MessageQueue;
-import io.holdfast.client.QueueSettings;
-import io.holdfast.client.ReceivedMessage;
 import io.holdfast.client.ScheduleStatus;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -46,17 +38,6 @@ abstract class ScheduleContract extends SharedContextContract {
         @QueueListener("idle")
         @QueueSchedule(name = "disabled", cron = "-")
         void idle() {}
-    }
-
-    record Shared(BlockingQueue<String> received) {
-        @QueueListener(value = "shared", id = "work")
-        void work(ReceivedMessage message) {
-            received.add(message.id());
-        }
-
-        @QueueListener(value = "shared", id = "yearly")
-        @QueueSchedule(name = "yearly", cron = "0 0 3 1 7 *")
-        void yearly() {}
     }
 
     static class Impossible {
@@ -101,42 +82,6 @@ abstract class ScheduleContract extends SharedContextContract {
         assertThat(reports.schedules()).singleElement().matches(ScheduleStatus::isPaused);
         reports.runSchedule("nightly");
         assertThat(jobs.reports.take()).isAfter(Instant.now().minusSeconds(3_600));
-    }
-
-    @Test
-    void listenerThatStartsInAnotherInstanceGetsOnlyItsDeferredMessagesAtOnce() throws InterruptedException {
-        var shared = queue("shared");
-        var hour = Duration.ofHours(1);
-        var message = Message.of(Content.jsonText("{}"));
-        shared.define(QueueSettings.defaults().ttl(hour));
-        var delayedBySender = shared.send(message.delay(Duration.ofMinutes(10)));
-        var failed = shared.send(message);
-        receiveAttempt(shared, 40).fail("test", Duration.ofMinutes(10));
-        var postponed = shared.send(message);
-        receiveAttempt(shared, 1).release(hour);
-        var deferred = shared.send(message);
-        receiveAttempt(shared, 45).release(); // its next delay would exceed the time to live
-
-        var received = new LinkedBlockingQueue<String>();
-        var instance = node().application()
-                .withBean(Shared.class, () -> new Shared(received))
-                .withPropertyValues("holdfast.client.queue-prefix=cron.");
-        instance.withPropertyValues("holdfast.client.listeners.work.auto-startup=false")
-                .run(first -> eventually(() -> shared.delayedMessages(10).size() == 4));
-        instance.run(second -> assertThat(received.poll(1, TimeUnit.MINUTES)).isEqualTo(deferred));
-        assertThat(shared.delayedMessages(10))
-                .extracting(MessageDetails::id)
-                .containsExactly(delayedBySender, failed, postponed);
-    }
-
-    private static ReceivedMessage receiveAttempt(MessageQueue queue, int attempt) throws InterruptedException {
-        while (true) {
-            var message = queue.receive(1, Duration.ofMinutes(1)).get(0);
-            if (message.attempt() >= attempt) {
-                return message;
-            }
-            message.release();
-        }
     }
 
     @Test

@@ -11,7 +11,6 @@ import io.holdfast.client.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -201,45 +200,39 @@ class ScheduleRouterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"plain, '', 101, 40, 1469771ms", "purge, purge, 1, 1, 1200ms", "disabled, disabled, 1, 90, 86400000ms"})
-    void backlogOfAStoppedListenerIsDelayedWhileTheOthersContinue(
-            String listener, String schedule, int backlog, int attempt, String delay) {
-        for (int number = 0; number < backlog; number++) {
-            var id = "m" + number;
-            ready.add(Map.of("id", id, "receipt", id, "attempt", attempt, "attributes", Map.of("schedule", schedule)));
-        }
+    @CsvSource({"plain, ''", "purge, purge", "disabled, disabled"})
+    void messageOfAStoppedListenerWaitsWhileTheOthersContinue(String listener, String schedule) {
+        sendAttempt("m", schedule, 90);
         send("r", "refresh");
-        node.on("GET /api/v1/queues/jobs/messages", call -> Answer.problem(403, "forbidden"));
-        node.on("GET /api/v1/queues/jobs/messages/m0", call -> Answer.problem(403, "forbidden"));
         withStopped(listener).withBean(Disabled.class).run(context -> {
             eventually(() -> calls.contains("refresh for r"));
-            eventually(() -> !node.calls("/release").isEmpty());
-            assertThat(node.calls("/release")).allMatch(call -> call.text().contains(delay));
+            Waits.sleep(500);
+            assertThat(node.calls("/release")).isEmpty();
+            context.getBean(QueueListenerRegistry.class).start(listener);
+            eventually(() -> !node.calls("/receipts/m/release").isEmpty());
+            assertThat(node.calls("/fail")).isEmpty();
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 2000ms", "10, 30000ms", "30, 237000ms", "90, 86400000ms"})
+    void largerBacklogOfAStoppedListenerIsDelayedOnTheServer(int attempt, String delay) {
+        for (int number = 0; number < 100; number++) {
+            sendAttempt("held" + number, "", 90);
+        }
+        for (int number = 0; number < 20; number++) {
+            sendAttempt("m" + number, "", attempt);
+        }
+        send("r", "refresh");
+        withStopped("plain").run(context -> {
+            eventually(() -> calls.contains("refresh for r"));
+            eventually(() -> node.calls.stream().anyMatch(call -> call.text().contains(delay)));
             assertThat(node.calls).noneMatch(call -> call.text().contains("reason"));
         });
     }
 
-    /** Simulates a worker that needs 50 ms per message, and always gets the oldest ready one. */
-    @ParameterizedTest
-    @CsvSource({"500, 0", "0, 1000"})
-    void backlogLeavesTimeForTheOtherListeners(int backlog, int arrivalMillis) {
-        var deferred = new DeferredMessages(() -> null, new ScheduleRouter(List.of(), id -> false));
-        var readyAt = new long[arrivalMillis == 0 ? backlog : 300];
-        Arrays.setAll(readyAt, number -> (long) number * arrivalMillis);
-        var attempts = new int[readyAt.length];
-        long lastIdle = 120_000; // after the first passes over the backlog
-        for (long now = 0; now < 300_000; now += 50) {
-            int oldest = 0;
-            while (oldest < readyAt.length && readyAt[oldest] > now) {
-                oldest++;
-            }
-            if (oldest < readyAt.length) {
-                readyAt[oldest] = now + deferred.nextDelayMillis(++attempts[oldest], now);
-            } else {
-                lastIdle = Math.max(lastIdle, now);
-            }
-            assertThat(now - lastIdle).as("the wait after %d ms", now).isLessThan(2_000);
-        }
+    private void sendAttempt(String id, String schedule, int attempt) {
+        ready.add(Map.of("id", id, "receipt", id, "attempt", attempt, "attributes", Map.of("schedule", schedule)));
     }
 
     private ApplicationContextRunner withStopped(String listener) {
