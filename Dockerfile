@@ -14,6 +14,7 @@ COPY pom.xml prebuilt.jar* ./
 RUN [ -f prebuilt.jar ] || mvn -B -ntp -q -Pquick package >/dev/null 2>&1 || true
 COPY src/main src/main
 COPY cli cli
+COPY docs/openapi.json docs/
 # The commit that the server reports; the build context has no .git.
 ARG REVISION=""
 RUN if [ -f prebuilt.jar ]; then install -D prebuilt.jar target/holdfast.jar; else mvn -B -ntp -q -Pquick package "-Dholdfast.commit=$REVISION"; fi

@@ -243,6 +243,13 @@
                 <directory>src/main/filtered</directory>
                 <filtering>true</filtering>
             </resource>
+            <!-- The API document, which springdoc would take seconds to generate in each node. -->
+            <resource>
+                <directory>docs</directory>
+                <includes>
+                    <include>openapi.json</include>
+                </includes>
+            </resource>
             <!-- The command line, which every node serves. -->
             <resource>
                 <directory>cli</directory>

@@ -12,7 +12,7 @@ import java.util.zip.GZIPOutputStream;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.util.ContentCachingResponseWrapper;
 
-/** Compresses the OpenAPI document with gzip for clients that accept it: it has some 400 KB and is repetitive. */
+/** Compresses the OpenAPI document with gzip for clients that accept it: it is large and repetitive. */
 final class ApiCompression extends HttpFilter {
 
     private static final long serialVersionUID = 1L;

@@ -13,7 +13,9 @@ import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
 import org.springframework.web.servlet.LocaleResolver;
+import org.springframework.web.servlet.handler.MappedInterceptor;
 import org.springframework.web.servlet.i18n.FixedLocaleResolver;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -34,6 +36,11 @@ class ApiConfiguration {
             JsonMapper mapper) {
         var catalog = new ProblemCatalog(docs.stream().flatMap(some -> some.problems().stream()));
         return new OpenApiCustomization(order, catalog, contents, anyNodeCollections, mapper);
+    }
+
+    @Bean
+    MappedInterceptor packagedDocument(ApiPages pages, Environment environment) {
+        return new MappedInterceptor(new String[] {pages.document()}, new PackagedDocument(environment));
     }
 
     @Bean

@@ -32,8 +32,7 @@ class DisabledPagesTest {
                         .startsWith("no operation has this path")
                         .doesNotContain("swagger-ui");
             }
-            // GET would generate the document, which takes seconds.
-            assertThat(http.delete("/v3/api-docs").status()).isEqualTo(document ? 405 : 404);
+            assertThat(http.get("/v3/api-docs").status()).isEqualTo(document ? 200 : 404);
             var links = http.get("/").json().path("links");
             assertThat(links.has("explore")).isFalse();
             assertThat(links.has("openapi")).isEqualTo(document);

@@ -18,9 +18,12 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.springdoc.core.service.OpenAPIService;
+import org.springdoc.webmvc.api.OpenApiResource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.mock.web.MockHttpServletRequest;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The OpenAPI document is complete and equal to the one that is checked in. {@code -Dholdfast.update=true} writes it again. */
 @EdgeTest
@@ -38,23 +41,30 @@ class OpenApiCustomizationTest {
     private final Http http;
     private final JsonNode document;
 
-    OpenApiCustomizationTest(@LocalServerPort int port) {
+    OpenApiCustomizationTest(@LocalServerPort int port, @Autowired OpenApiResource springdoc) throws IOException {
         http = new Http(port);
-        document = http.get("/v3/api-docs").json();
+        var request = new MockHttpServletRequest("GET", "/v3/api-docs");
+        document = JsonMapper.shared().readTree(springdoc.openapiJson(request, "/v3/api-docs", Locale.getDefault()));
     }
 
     @Test
-    void checkedInDocumentMatchesTheServedDocument() throws IOException {
-        var served = ReadableJson.of(document);
+    void checkedInDocumentMatchesTheGeneratedDocument() throws IOException {
+        var generated = ReadableJson.of(document);
         if (Boolean.getBoolean("holdfast.update")) {
             Files.createDirectories(CHECKED_IN.getParent());
-            Files.writeString(CHECKED_IN, served);
+            Files.writeString(CHECKED_IN, generated);
         }
 
         assertThat(CHECKED_IN)
                 .content()
                 .as("write it anew with -Dholdfast.update=true")
-                .isEqualTo(served);
+                .isEqualTo(generated);
+    }
+
+    @Test
+    void checkedInDocumentIsServed() throws IOException {
+        assertThat(http.get("/v3/api-docs").text())
+                .isEqualTo(Files.readString(CHECKED_IN).replaceAll("\n *", ""));
     }
 
     @TestFactory
@@ -106,7 +116,8 @@ class OpenApiCustomizationTest {
 
     @Test
     void documentIsNotGeneratedAgainForAnotherLanguage(@Autowired OpenAPIService generator) {
-        assertThat(http.get("/v3/api-docs", "Accept-Language", "eo").json()).isEqualTo(document);
+        assertThat(http.get("/v3/api-docs.yaml", "Accept-Language", "eo").status())
+                .isEqualTo(200);
 
         assertThat(Stream.of(Locale.getDefault(), Locale.of("eo")))
                 .filteredOn(locale -> generator.getCachedOpenAPI(locale) != null)
