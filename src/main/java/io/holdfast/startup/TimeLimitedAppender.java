@@ -92,7 +92,7 @@ final class TimeLimitedAppender extends UnsynchronizedAppenderBase<ILoggingEvent
         long count = dropped.getAndSet(0);
         if (count > 0) {
             var logger = ((LoggerContext) getContext()).getLogger(TimeLimitedAppender.class);
-            var message = count + " log records were dropped, because the standard output was not read in time";
+            var message = count + " log records were dropped, because their output was blocked";
             output.doAppend(new LoggingEvent(Logger.FQCN, logger, Level.WARN, message, null, null));
         }
         output.doAppend(event);

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
+import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import io.holdfast.testing.Eventually;
 import java.time.Duration;
@@ -15,6 +16,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class TimeLimitedAppenderTest {
@@ -70,7 +73,27 @@ class TimeLimitedAppenderTest {
         assertThat(lines).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"CONSOLE", "FILE"})
+    void noOutputOfSpringBootBlocksACaller(String name) {
+        var output = blockedOutput();
+        output.setName(name);
+        log.addAppender(output);
+        LogOutputInitializer.limit(log);
+
+        log.warn("impaired");
+        reader.complete(null);
+
+        Eventually.until(() -> lines.contains("impaired"));
+    }
+
     private void start(Duration timeout) {
+        var appender = new TimeLimitedAppender(blockedOutput(), timeout);
+        appender.start();
+        log.addAppender(appender);
+    }
+
+    private Appender<ILoggingEvent> blockedOutput() {
         context.setMDCAdapter(new LogbackMDCAdapter());
         var output = new UnsynchronizedAppenderBase<ILoggingEvent>() {
             @Override
@@ -87,8 +110,6 @@ class TimeLimitedAppenderTest {
         };
         output.setContext(context);
         output.start();
-        var appender = new TimeLimitedAppender(output, timeout);
-        appender.start();
-        log.addAppender(appender);
+        return output;
     }
 }
