@@ -20,6 +20,7 @@ services:
 
   node:
     image: holdfast
+    pull_policy: never
     depends_on: [n1, n2, n3]
     environment:
       # The founding members. A node that is not listed joins through them (docker/start).

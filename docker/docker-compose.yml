@@ -46,7 +46,7 @@ x-environment: &environment
 services:
   n1:
     <<: *node
-    # n1 builds the image for all nodes: concurrent builds of one tag fail with the containerd image store.
+    # n1 builds or pulls the image for all nodes: concurrent builds of one tag fail with the containerd image store.
     build:
       context: ..
     environment:
@@ -57,6 +57,7 @@ services:
 
   n2:
     <<: *node
+    pull_policy: never
     environment:
       <<: *environment
       HOLDFAST_NODE_ID: n2
@@ -65,6 +66,7 @@ services:
 
   n3:
     <<: *node
+    pull_policy: never
     environment:
       <<: *environment
       HOLDFAST_NODE_ID: n3

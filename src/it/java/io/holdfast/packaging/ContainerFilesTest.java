@@ -97,13 +97,15 @@ class ContainerFilesTest {
 
     /** Concurrent builds of one tag fail with the containerd image store. */
     @Test
-    void oneNodeBuildsTheImageAndAnOverriddenOneIsPulled() throws IOException {
+    void onlyOneNodeBuildsOrPullsTheImage() throws IOException {
         var services = compose().at("services");
 
         assertThat(NODES)
                 .filteredOn(node -> services.at(node + ".build").isThere())
                 .containsExactly("n1");
-        assertThat(NODES).noneMatch(node -> services.at(node + ".pull_policy").isThere());
+        assertThat(NODES)
+                .filteredOn(node -> !services.at(node + ".pull_policy").isThere())
+                .containsExactly("n1");
     }
 
     @Test
