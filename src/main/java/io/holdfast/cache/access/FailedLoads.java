@@ -6,9 +6,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tracks the keys whose loads fail, so that their callers do not all load one after another. After one such load,
+ * Tracks the keys whose loads store nothing, so that their callers do not all load one after another. After one such load,
  * the next lease is exclusive as usual, which avoids a stampede. After a second in a row, all callers get a lease.
- * A load whose value is merely outdated has not failed.
  */
 final class FailedLoads {
 
@@ -32,7 +31,7 @@ final class FailedLoads {
 
     private final Map<CacheKey, Failure> failures = new ConcurrentHashMap<>();
 
-    /** Records that the load under the lease with this number has failed. */
+    /** Records that the load under the lease with this number has stored nothing. */
     void record(CacheKey key, long lease, long latestLease, long now) {
         if (failures.size() >= KEYS_MAX) {
             failures.clear();

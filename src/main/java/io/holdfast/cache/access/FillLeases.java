@@ -98,14 +98,6 @@ public final class FillLeases implements LeaderResponder, UsageSource {
         this.nanos = nanos;
     }
 
-    /**
-     * Returns a command that ends a void lease, whose load has not failed. The sign of the number marks it, so a leader
-     * of an earlier release refuses an unknown lease, and no feature level is needed.
-     */
-    public static ReturnFill returnVoid(CacheKey key, FillLease lease) {
-        return new ReturnFill(key, new FillLease(lease.term(), Long.MIN_VALUE | lease.number(), lease.basis()));
-    }
-
     public Count count() {
         return new Count(numbers.get(), pending.get(), refused.get());
     }
@@ -139,18 +131,14 @@ public final class FillLeases implements LeaderResponder, UsageSource {
      * Ends the lease. Even if it is unknown, as after a change of leader, the command goes through the log, which wakes
      * the clients that still wait for it. If the command is lost, it can be retried.
      */
-    private @Nullable CacheResult release(LeaderContext leaderContext, CacheKey key, FillLease sent, Request request) {
-        boolean isVoid = sent.number() < 0;
-        var lease = new FillLease(sent.term(), Long.MAX_VALUE & sent.number(), sent.basis());
+    private @Nullable CacheResult release(LeaderContext leaderContext, CacheKey key, FillLease lease, Request request) {
         long term = leaderContext.term();
         var issued = find(key, lease, term);
         if (issued != null && !issued.isOf(principal(request))) {
             return refuse(Reason.FILL_FOREIGN);
         }
         long now = nanos.getAsLong();
-        if (!isVoid) {
-            failedLoads.record(key, lease.term() == term ? lease.number() : 0, numbers.get(), now);
-        }
+        failedLoads.record(key, lease.term() == term ? lease.number() : 0, numbers.get(), now);
         given.computeIfPresent(
                 key,
                 (_, last) ->

@@ -274,8 +274,8 @@ abstract class EntryApiContract {
 
     @ParameterizedTest
     @ValueSource(strings = {"delete", "purge"})
-    void invalidatedLoadsKeepTheLeaseExclusive(String change) {
-        for (int round = 0; round < 3; round++) {
+    void keyThatIsInvalidatedFasterThanItLoadsIsNoQueue(String change) {
+        for (int round = 0; round < 2; round++) {
             var lease = lease(http.get(alice, "Prefer", "wait=0"));
             assertThat(http.get(alice, "Prefer", "wait=0").header("Fill-Lease")).isNull();
             var unused = change.equals("delete") ? http.delete(alice) : http.post(cache + "/tags/people/purge", "");
@@ -284,6 +284,8 @@ abstract class EntryApiContract {
                             .code())
                     .isEqualTo("fill-lease-void");
         }
+
+        assertThat(lease(http.get(alice, "Prefer", "wait=0"))).isNotEqualTo(lease(http.get(alice, "Prefer", "wait=0")));
     }
 
     @ParameterizedTest
