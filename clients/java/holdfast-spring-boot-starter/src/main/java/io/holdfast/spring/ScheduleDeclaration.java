@@ -44,7 +44,7 @@ record ScheduleDeclaration(String name, String method, ScheduleSettings settings
         return AnnotatedElementUtils.findMergedRepeatableAnnotations(method, QueueSchedule.class).stream()
                 .map(schedule -> new ScheduleDeclaration(
                         Placeholders.evaluate(schedule.name(), beans),
-                        method.getDeclaringClass().getSimpleName() + "." + method.getName(),
+                        method.getDeclaringClass().getName() + "." + method.getName(),
                         settings(schedule, resolver),
                         requireJson(resolver.apply(schedule.body()))))
                 .toList();

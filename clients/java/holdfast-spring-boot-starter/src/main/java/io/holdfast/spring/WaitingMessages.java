@@ -19,28 +19,31 @@ final class WaitingMessages {
     /** Each attempt waits longer by this factor, so that the releases do not use up the default {@code attemptsMax}. */
     private static final double GROWTH = 1.2;
 
-    /** Up to this delay, that of a backlog doubles instead, or releasing it would keep the workers from other messages. */
-    private static final double DOUBLING_SECONDS_MAX = 30;
+    /** Up to this time, the wait doubles instead, or releasing a backlog would keep the workers from other messages. */
+    private static final double DOUBLING_SECONDS_MAX = 60;
 
-    private static final double DELAY_SECONDS_MAX = Duration.ofDays(1).toSeconds();
+    private static final double WAIT_SECONDS_MAX = Duration.ofDays(1).toSeconds();
 
     private final Map<ReceivedMessage, Long> arrivalNanos = new ConcurrentHashMap<>();
 
     void add(ReceivedMessage message) {
         if (arrivalNanos.size() < CAPACITY) {
             arrivalNanos.put(message, System.nanoTime());
-            return;
+        } else {
+            message.release(waitOf(message));
         }
+    }
+
+    private static Duration waitOf(ReceivedMessage message) {
         double doubled = Math.min(Math.pow(2, message.attempt()), DOUBLING_SECONDS_MAX);
-        double grown = Math.min(Math.pow(GROWTH, message.attempt()), DELAY_SECONDS_MAX);
-        message.release(Duration.ofSeconds((long) Math.max(doubled, grown)));
+        double grown = Math.min(Math.pow(GROWTH, message.attempt()), WAIT_SECONDS_MAX);
+        return Duration.ofSeconds((long) Math.max(doubled, grown));
     }
 
     /** Removes the messages that are wanted or have waited long enough, and passes each to the given action. */
     void remove(Predicate<ReceivedMessage> isWanted, Consumer<ReceivedMessage> release) {
         arrivalNanos.forEach((message, nanos) -> {
-            double seconds = (System.nanoTime() - nanos) / 1e9;
-            boolean isOver = seconds >= Math.pow(GROWTH, message.attempt()) || message.isLost();
+            boolean isOver = System.nanoTime() - nanos >= waitOf(message).toNanos() || message.isLost();
             if ((isOver || isWanted.test(message)) && arrivalNanos.remove(message) != null) {
                 release.accept(message);
             }

@@ -158,10 +158,11 @@ class ScheduleRouterTest {
             var attributes = Map.of("schedule", schedule, "schedule-declared", "true");
             ready.add(Map.of("id", schedule, "receipt", schedule, "attributes", attributes));
         }
-        for (var method : List.of("Refresh.accept", "Purge.accept")) {
+        var own = Purge.class.getName() + ".accept";
+        Map.of("own", own, "namesake", "com.example.Purge.accept").forEach((id, method) -> {
             var attributes = Map.of("schedule", "elsewhere", "schedule-declared", "true", "schedule-method", method);
-            ready.add(Map.of("id", method, "receipt", method, "attributes", attributes));
-        }
+            ready.add(Map.of("id", id, "receipt", id, "attributes", attributes));
+        });
         send("earlier-starter", "purge");
         send("api", "other");
         send("plain", "");
@@ -171,14 +172,14 @@ class ScheduleRouterTest {
         assertThat(calls)
                 .containsExactly(
                         "purge for purge",
-                        "purge for Purge.accept",
+                        "purge for own",
                         "purge for earlier-starter",
                         "purge for api",
                         "purge for plain");
-        assertThat(failureOf("Refresh.accept")).contains("no running listener method");
+        assertThat(failureOf("namesake")).contains("no running listener method");
         assertThat(failureOf("deleted")).contains("no running listener method");
         assertThat(node.calls("/schedules/purge").get(0).text())
-                .contains("\"schedule-declared\":\"true\"", "\"schedule-method\":\"Purge.accept\"");
+                .contains("\"schedule-declared\":\"true\"", "\"schedule-method\":\"" + own + '"');
     }
 
     @Test
@@ -215,7 +216,7 @@ class ScheduleRouterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 2000ms", "10, 30000ms", "30, 237000ms", "90, 86400000ms"})
+    @CsvSource({"1, 2000ms", "10, 60000ms", "30, 237000ms", "90, 86400000ms"})
     void largerBacklogOfAStoppedListenerIsDelayedOnTheServer(int attempt, String delay) {
         for (int number = 0; number < 100; number++) {
             sendAttempt("held" + number, "", 90);
