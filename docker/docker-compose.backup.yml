@@ -3,6 +3,8 @@
 #   docker compose -f docker/docker-compose.yml -f docker/docker-compose.backup.yml -p holdfast up -d
 #   docker compose -f docker/docker-compose.yml -f docker/docker-compose.backup.yml -p holdfast cp backup:/backups .
 #
+# Add --env-file .env if you have that file.
+#
 # With docker-compose.secure.yml, HOLDFAST_BACKUP_KEY is a key with the role admin.
 
 services:

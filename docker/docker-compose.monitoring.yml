@@ -2,6 +2,8 @@
 # dashboard needs no password; editing it does.
 #
 #   docker compose -f docker/docker-compose.yml -f docker/docker-compose.monitoring.yml -p holdfast up -d
+#
+# Add --env-file .env if you have that file.
 
 services:
   prometheus:

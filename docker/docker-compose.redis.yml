@@ -3,6 +3,8 @@
 # node's readiness depend on it.
 #
 #   docker compose -f docker/docker-compose.yml -f docker/docker-compose.redis.yml -p holdfast up -d
+#
+# Add --env-file .env if you have that file.
 
 x-uses-redis: &uses-redis
   SPRING_DATA_REDIS_HOST: redis

@@ -5,6 +5,8 @@
 #   chmod 644 docker/secrets/prometheus-key
 #   docker compose -f docker/docker-compose.yml -f docker/docker-compose.secure.yml \
 #     -f docker/docker-compose.monitoring.yml -f docker/docker-compose.secure-monitoring.yml -p holdfast up -d
+#
+# Add --env-file .env if you have that file.
 
 services:
   prometheus:

@@ -10,6 +10,8 @@
 #   docker compose -f docker/docker-compose.yml -f docker/docker-compose.secure.yml -p holdfast up -d
 #   HOLDFAST_URL=http://127.0.0.1:8081 HOLDFAST_KEY=$(cat docker/secrets/admin-key) ./holdfast keys list
 #
+# Add --env-file .env if you have that file.
+#
 # Clients use plain HTTP, but only from this machine, because the ports are published on loopback. Compose preserves file
 # permissions, so the nodes' user must be able to read the files; the directory's mode keeps other users out. ca-key.pem,
 # the CA's private key, is not mounted in any container: move it elsewhere after creating the certificates.
