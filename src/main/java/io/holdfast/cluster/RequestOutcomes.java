@@ -8,9 +8,12 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Records which kinds of requests this node serves, so that it can compare itself with the other nodes. A kind is a route,
- * or a service that requests depend on. Its name must be equal on all nodes, and must not come from a client. Thread-safe.
+ * or a service that requests depend on. Its name must be short, and equal on all nodes. Thread-safe.
  */
 public final class RequestOutcomes {
+
+    /** Further kinds of a round are ignored, because clients can make up any number of signing keys. */
+    private static final int KINDS_MAX = 200;
 
     /** @param failed a description of the failure, by kind */
     public record Round(List<String> served, Map<String, String> failed) {}
@@ -19,7 +22,9 @@ public final class RequestOutcomes {
     private final Map<String, String> failed = new ConcurrentHashMap<>();
 
     public void served(String kind) {
-        served.add(kind);
+        if (served.size() < KINDS_MAX) {
+            served.add(kind);
+        }
     }
 
     /**
@@ -28,7 +33,9 @@ public final class RequestOutcomes {
      * @param detail is shown to everyone who can read the diagnosis, so it must name no resource
      */
     public void failed(String kind, String detail) {
-        failed.putIfAbsent(kind, detail);
+        if (failed.size() < KINDS_MAX) {
+            failed.putIfAbsent(kind, detail);
+        }
     }
 
     /** Removes and returns the outcomes since the previous call. */

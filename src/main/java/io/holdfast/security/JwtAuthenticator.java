@@ -6,8 +6,10 @@ import io.holdfast.web.Caller;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
+import io.holdfast.web.Sha256;
 import io.holdfast.web.TokenAuthenticator;
 import java.text.ParseException;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -53,9 +55,12 @@ final class JwtAuthenticator implements TokenAuthenticator {
         if (issuer == null) {
             return null;
         }
+        // Only tokens with the same header need the same key. Another key may be cached, or may not exist at all.
+        var kind =
+                issuer.principalPrefix() + HexFormat.of().formatHex(Sha256.of(token.substring(0, token.indexOf('.'))));
         try {
             var caller = issuer.caller(token, address);
-            outcomes.served(issuer.principalPrefix());
+            outcomes.served(kind);
             return caller;
         } catch (JwtValidationException e) {
             throw new BadCredentialsException(
@@ -70,7 +75,7 @@ final class JwtAuthenticator implements TokenAuthenticator {
         } catch (JwtException e) {
             // The token may be valid: it cannot be verified without the issuer's keys.
             warn(e);
-            outcomes.failed(issuer.principalPrefix(), "it cannot get the signing keys of an issuer of tokens");
+            outcomes.failed(kind, "it cannot get the signing keys of an issuer of tokens");
             throw new ProblemException(Problem.of(
                             ISSUER_UNREACHABLE,
                             "this node cannot get the issuer's signing keys, so it cannot verify tokens; try again")

@@ -94,17 +94,24 @@ class JwtAuthenticatorTest {
         });
 
         assertThatThrownBy(() -> lost.of("a.b.c", "127.0.0.1")).isInstanceOf(ProblemException.class);
-        assertThat(outcomes.take().failed()).containsOnlyKeys("jwt:");
     }
 
     @Test
-    void onlyValidTokensAreEvidenceAboutThisNode() {
+    void failureIsComparedOnlyWithValidTokensOfTheSameKey() {
         assertThat(of(token(STRANGER, claims()))).isNull();
-        assertRejected(claims(), "roles has none of");
         assertThat(outcomes.take()).isEqualTo(new RequestOutcomes.Round(List.of(), Map.of()));
 
-        of(token(ISSUER, claims().claim("roles", "admin")));
-        assertThat(outcomes.take().served()).containsExactly("jwt:");
+        var valid = token(ISSUER, claims().claim("roles", "admin"));
+        of(valid);
+        var lost = trusting(_ -> {
+            throw new JwtException("cannot fetch the signing keys");
+        });
+        for (var token : List.of(valid, "another-header.b.c")) {
+            assertThatThrownBy(() -> lost.of(token, "127.0.0.1")).isInstanceOf(ProblemException.class);
+        }
+
+        var round = outcomes.take();
+        assertThat(round.failed()).hasSize(2).containsKey(round.served().getFirst());
     }
 
     @Test
