@@ -83,7 +83,9 @@ public final class LoadLimit implements UsageSource {
 
     @Override
     public void reportUsage(UsageReport report) {
-        report.add(Limit.REQUESTS, requests(), requestsMax);
+        int used = requests();
+        // From that number on, waits are rejected, so the limit is reached for them.
+        report.add(Limit.REQUESTS, used, used >= waitsMax ? used : requestsMax);
         report.add(Limit.REQUEST_BODIES, bodyBytes(), bodyBytesMax);
     }
 

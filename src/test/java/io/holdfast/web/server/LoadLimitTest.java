@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.core.Limit;
+import io.holdfast.core.UsageReport;
 import io.holdfast.diagnosis.LatestProblems;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
@@ -100,6 +103,19 @@ class LoadLimitTest {
                         .isEqualTo(waits && !isSpareStream && loadLimit.requests() > 45);
             }
         }
+    }
+
+    @Test
+    void limitIsReportedAsReachedOnceWaitsAreRejected() {
+        var loadLimit = new LoadLimit(50, MEGABYTE);
+        var report = mock(UsageReport.class);
+
+        while (loadLimit.enter()) {
+            loadLimit.reportUsage(report);
+        }
+
+        verify(report).add(Limit.REQUESTS, 44, 50);
+        verify(report).add(Limit.REQUESTS, 45, 45);
     }
 
     @Test
