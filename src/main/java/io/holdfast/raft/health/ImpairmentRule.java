@@ -86,7 +86,8 @@ final class ImpairmentRule {
             case HTTP_TIMEOUT -> !subject.hadBacklog() && !subject.isBusy() && !observer.isBusy();
             case HTTP_BLOCKED -> !subject.isBusy() || subject.portWaitMillis() >= BUSY_FAILURE_MILLIS;
             case SLOW_RESPONSES -> !subject.isBusy();
-            case SLOW_DISK -> !subject.cpu().isShort();
+            // If its CPU time delayed most syncs by that much, the node would also miss its heartbeats.
+            case SLOW_DISK -> !subject.cpu().isShort() || subject.syncMillis() >= SLOW_FACTOR * SLOW_MILLIS;
             case STALLED_DISK -> !subject.cpu().isShort() || subject.stallMillis() >= FAILURE_MILLIS;
             case CERTIFICATE, CLOCK, SECRET, FORWARDING, AUDIT, THREADS, REQUESTS -> true;
         };

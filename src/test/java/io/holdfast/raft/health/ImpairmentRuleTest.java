@@ -162,7 +162,7 @@ class ImpairmentRuleTest {
                 if (member.load != Load.SATURATED) {
                     member.stallMillis = random.nextLong(5_000);
                     member.recentStallMillis = random.nextLong(8_000);
-                    member.syncMillis = random.nextLong(900);
+                    member.syncMillis = random.nextLong(500);
                 }
                 long delayMillis = random.nextLong(2_000);
                 forOthers(node, other -> {
@@ -209,6 +209,15 @@ class ImpairmentRuleTest {
         }
 
         assertThat(judge("n1").get("n1").cause()).isEqualTo(cause);
+    }
+
+    @Test
+    void shortageOfCpuTimeExplainsNoSyncOfHalfASecond() {
+        create(1);
+        nodes.values().forEach(node -> node.load = Load.CONSTRAINED);
+        nodes.get("n1").syncMillis = 500;
+
+        assertThat(judge("n1").get("n1").cause()).isEqualTo(Cause.SLOW_DISK);
     }
 
     @Test
