@@ -6,7 +6,9 @@ import static org.mockito.Mockito.mock;
 import io.holdfast.cluster.AuditStatus;
 import io.holdfast.cluster.FaultTolerance;
 import io.holdfast.cluster.NodeProbe;
+import io.holdfast.cluster.RequestOutcomes;
 import io.holdfast.raft.config.ConsensusProperties;
+import io.holdfast.raft.config.HealthProperties.ImpairmentAction;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.health.NodeHealth;
 import io.holdfast.raft.storage.SnapshotStorage;
@@ -299,12 +301,13 @@ final class AvailabilityHistory implements AutoCloseable {
         onceBlocked.add(leader);
         if (!onceBlocked.containsAll(cluster.running())) {
             var isBlocked = new AtomicBoolean(true);
-            cluster.raftNode(leader)
-                    .parts()
-                    .services
-                    .health()
-                    .start(new NodeHealth.Sensors(
-                            isBlocked::get, mock(NodeProbe.class), new AuditStatus() {}, new SyncTimer()));
+            var sensors = new NodeHealth.Sensors(
+                    isBlocked::get,
+                    mock(NodeProbe.class),
+                    new AuditStatus() {},
+                    new SyncTimer(),
+                    new RequestOutcomes());
+            cluster.raftNode(leader).parts().services.health().start(sensors, ImpairmentAction.ACT);
             Eventually.until(() -> !cluster.awaitLeader().equals(leader), leader + " keeps leading");
             isBlocked.set(false);
         }
