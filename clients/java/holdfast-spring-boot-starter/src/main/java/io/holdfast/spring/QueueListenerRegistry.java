@@ -18,7 +18,7 @@ public interface QueueListenerRegistry {
     /**
      * Stops a listener and waits for its running invocations, which are interrupted after {@code
      * holdfast.client.listener.shutdown-timeout}. When called from a listener method, returns without waiting.
-     * Its messages wait. If 100 of them do, the listeners that share its queue wait too.
+     * Its messages wait, and the listeners that share its queue continue.
      */
     void stop(String id);
 

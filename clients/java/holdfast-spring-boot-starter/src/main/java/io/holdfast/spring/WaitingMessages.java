@@ -4,6 +4,7 @@ import io.holdfast.client.ReceivedMessage;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -19,32 +20,45 @@ final class WaitingMessages {
     /** Each attempt waits longer by this factor, so that the releases do not use up the default {@code attemptsMax}. */
     private static final double GROWTH = 1.2;
 
-    /** Up to this time, the wait doubles instead, or releasing a backlog would keep the workers from other messages. */
-    private static final double DOUBLING_SECONDS_MAX = 60;
+    private static final double BACKOFF_SECONDS_MAX = 60;
 
     private static final double WAIT_SECONDS_MAX = Duration.ofDays(1).toSeconds();
 
-    private final Map<ReceivedMessage, Long> arrivalNanos = new ConcurrentHashMap<>();
+    private final Map<ReceivedMessage, Long> releaseNanos = new ConcurrentHashMap<>();
+
+    /** Whether the backlog has exceeded the capacity since it was last empty. */
+    private volatile boolean hasOverflowed;
 
     void add(ReceivedMessage message) {
-        if (arrivalNanos.size() < CAPACITY) {
-            arrivalNanos.put(message, System.nanoTime());
+        int size = releaseNanos.size();
+        hasOverflowed = size >= CAPACITY || (hasOverflowed && size > 0);
+        if (size < CAPACITY) {
+            releaseNanos.put(message, System.nanoTime() + waitOf(message).toNanos());
         } else {
             message.release(waitOf(message));
         }
     }
 
-    private static Duration waitOf(ReceivedMessage message) {
-        double doubled = Math.min(Math.pow(2, message.attempt()), DOUBLING_SECONDS_MAX);
+    private Duration waitOf(ReceivedMessage message) {
         double grown = Math.min(Math.pow(GROWTH, message.attempt()), WAIT_SECONDS_MAX);
-        return Duration.ofSeconds((long) Math.max(doubled, grown));
+        double seconds = hasOverflowed ? Math.max(grown, backoffSeconds(message)) : grown;
+        return Duration.ofMillis((long) (seconds * 1000));
+    }
+
+    /**
+     * Without a backoff, the releases of a large backlog would keep the workers from other messages. Without its jitter, the
+     * messages would return together, and a busy instance would get only one of them.
+     */
+    private static double backoffSeconds(ReceivedMessage message) {
+        double seconds = Math.min(Math.pow(2, message.attempt()), BACKOFF_SECONDS_MAX);
+        return ThreadLocalRandom.current().nextDouble(seconds / 2, seconds);
     }
 
     /** Removes the messages that are wanted or have waited long enough, and passes each to the given action. */
     void remove(Predicate<ReceivedMessage> isWanted, Consumer<ReceivedMessage> release) {
-        arrivalNanos.forEach((message, nanos) -> {
-            boolean isOver = System.nanoTime() - nanos >= waitOf(message).toNanos() || message.isLost();
-            if ((isOver || isWanted.test(message)) && arrivalNanos.remove(message) != null) {
+        releaseNanos.forEach((message, nanos) -> {
+            boolean isOver = System.nanoTime() - nanos >= 0 || message.isLost();
+            if ((isOver || isWanted.test(message)) && releaseNanos.remove(message) != null) {
                 release.accept(message);
             }
         });

@@ -19,6 +19,7 @@ import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,6 +33,8 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 /** Tests queues that have schedules and several listener methods. */
 @Timeout(180)
 class ScheduleRouterTest {
+
+    private static final Pattern DELAY = Pattern.compile("\"delay\":\"(\\d+)ms\"");
 
     record Scheduled(Queue<String> calls) {
 
@@ -215,9 +218,20 @@ class ScheduleRouterTest {
         });
     }
 
+    @Test
+    void smallBacklogOfAStoppedListenerIsSoonOfferedToOtherInstances() {
+        sendAttempt("m", "", 6);
+        withStopped("plain").run(context -> {
+            // After 3 s. In a backlog that overflows, the message would wait for at least 30 s.
+            await().atMost(Duration.ofSeconds(25))
+                    .until(() -> !node.calls("/receipts/m/release").isEmpty());
+            assertThat(node.calls("/receipts/m/release").get(0).text()).doesNotContain("delay");
+        });
+    }
+
     @ParameterizedTest
-    @CsvSource({"1, 2000ms", "10, 60000ms", "30, 237000ms", "90, 86400000ms"})
-    void largerBacklogOfAStoppedListenerIsDelayedOnTheServer(int attempt, String delay) {
+    @CsvSource({"1, 1200, 2000", "10, 30000, 60000", "30, 237376, 237376", "90, 86400000, 86400000"})
+    void largerBacklogOfAStoppedListenerIsDelayedOnTheServer(int attempt, long millisMin, long millisMax) {
         for (int number = 0; number < 100; number++) {
             sendAttempt("held" + number, "", 90);
         }
@@ -227,9 +241,18 @@ class ScheduleRouterTest {
         send("r", "refresh");
         withStopped("plain").run(context -> {
             eventually(() -> calls.contains("refresh for r"));
-            eventually(() -> node.calls.stream().anyMatch(call -> call.text().contains(delay)));
+            eventually(() -> delaysInMillis().size() == 20);
+            assertThat(delaysInMillis()).allMatch(millis -> millis >= millisMin && millis <= millisMax);
+            assertThat(delaysInMillis().stream().distinct().count() > 1).isEqualTo(millisMin < millisMax);
             assertThat(node.calls).noneMatch(call -> call.text().contains("reason"));
         });
+    }
+
+    private List<Long> delaysInMillis() {
+        return node.calls.stream()
+                .flatMap(call -> DELAY.matcher(call.text()).results())
+                .map(match -> Long.parseLong(match.group(1)))
+                .toList();
     }
 
     private void sendAttempt(String id, String schedule, int attempt) {
