@@ -23,18 +23,23 @@ public final class LoadLimit implements UsageSource {
     /** The fraction of the heap for bodies, 1/8: a body is in memory two or three times, as received and as encoded again. */
     private static final int PART_FOR_BODIES = 8;
 
-    /** The fraction of the requests, 1/10, that waits cannot take, so that keepalives and releases are still served. */
+    /**
+     * The fraction of the requests, 1/10, that subscriptions cannot take, so that locks can still be acquired. Acquisitions
+     * that may wait can take half of it, so that keepalives and releases are still served.
+     */
     private static final int PART_RESERVED = 10;
 
     private final int requestsMax;
-    private final int waitsMax;
+    private final int subscriptionsMax;
+    private final int acquisitionsMax;
     private final long bodyBytesMax;
     private final AtomicInteger requests = new AtomicInteger();
     private final AtomicLong bodyBytes = new AtomicLong();
 
     public LoadLimit(int requestsMax, long bodyBytesMax) {
         this.requestsMax = requestsMax;
-        this.waitsMax = Math.max(1, requestsMax - Math.ceilDiv(requestsMax, PART_RESERVED));
+        this.subscriptionsMax = Math.max(1, requestsMax - Math.ceilDiv(requestsMax, PART_RESERVED));
+        this.acquisitionsMax = subscriptionsMax + (requestsMax - subscriptionsMax) / 2;
         this.bodyBytesMax = bodyBytesMax;
     }
 
@@ -63,10 +68,19 @@ public final class LoadLimit implements UsageSource {
      * @throws ProblemException if it asks to wait, and only the reserved part of the limit is left
      */
     void checkWait(HttpServletRequest request) {
-        if (requests.get() > waitsMax && PollTimeout.mayBeHeld(request)) {
+        int used = requests.get();
+        if (used > subscriptionsMax && used > maxFor(PollTimeout.holdOf(request))) {
             throw new ProblemException(CapacityProblems.overloaded(
                     "this node has reached its limit of waiting requests; try again shortly, or at another node"));
         }
+    }
+
+    private int maxFor(PollTimeout.Hold hold) {
+        return switch (hold) {
+            case NONE -> Integer.MAX_VALUE;
+            case ACQUISITION -> acquisitionsMax;
+            case SUBSCRIPTION -> subscriptionsMax;
+        };
     }
 
     public void leave() {
@@ -84,8 +98,8 @@ public final class LoadLimit implements UsageSource {
     @Override
     public void reportUsage(UsageReport report) {
         int used = requests();
-        // From that number on, waits are rejected, so the limit is reached for them.
-        report.add(Limit.REQUESTS, used, used >= waitsMax ? used : requestsMax);
+        // From that number on, subscriptions are rejected, so the limit is reached for them.
+        report.add(Limit.REQUESTS, used, used >= subscriptionsMax ? used : requestsMax);
         report.add(Limit.REQUEST_BODIES, bodyBytes(), bodyBytesMax);
     }
 

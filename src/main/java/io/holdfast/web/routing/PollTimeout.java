@@ -14,6 +14,15 @@ import tools.jackson.core.json.JsonFactory;
 /** The long-poll timeout of a request, from the query parameter {@code poll} or {@code wait}. */
 public final class PollTimeout {
 
+    /** Why a request may be held. */
+    enum Hold {
+        NONE,
+        /** It asks for a lock, a permit, a leadership or a cache entry that is being loaded. Most are served at once. */
+        ACQUISITION,
+        /** It waits for messages or events, as idle clients do all the time. */
+        SUBSCRIPTION
+    }
+
     /** Requests are held no longer than this: by default, HAProxy gives up after 50 s and nginx after 60 s. */
     public static final Duration HELD_MAX = Duration.ofSeconds(45);
 
@@ -21,8 +30,8 @@ public final class PollTimeout {
     private static final Duration MAX = Duration.ofSeconds(60);
 
     /**
-     * The query parameter with the long-poll timeout of reads. Mutations use a body field of the same name to allow
-     * waiting.
+     * The query parameter with the long-poll timeout of reads and receives. Mutations use a body field of the same name to
+     * allow waiting.
      */
     private static final String WAIT = "wait";
 
@@ -40,20 +49,25 @@ public final class PollTimeout {
 
     /** How long this request may be held; zero unless it asks to wait. */
     static Duration of(BufferedRequest bufferedRequest) {
-        if (bufferedRequest.getMethod().equals("GET")) {
-            return parameter(bufferedRequest, WAIT, Duration.ZERO);
-        }
-        return waits(bufferedRequest.body()) ? parameter(bufferedRequest, POLL, DEFAULT) : Duration.ZERO;
+        return !bufferedRequest.getMethod().equals("GET") && waits(bufferedRequest.body())
+                ? parameter(bufferedRequest, POLL, DEFAULT)
+                : parameter(bufferedRequest, WAIT, Duration.ZERO);
     }
 
-    /** Whether the request is a long poll, a stream, or a read that waits for another client to load a cache entry. */
-    static boolean mayBeHeld(HttpServletRequest request) {
+    static Hold holdOf(HttpServletRequest request) {
+        var path = request.getServletPath();
         if (request instanceof BufferedRequest mutation) {
-            return mutation.getMethod().equals("POST") && !of(mutation).isZero();
+            if (!mutation.getMethod().equals("POST") || of(mutation).isZero()) {
+                return Hold.NONE;
+            }
+            return path.endsWith("/receive") ? Hold.SUBSCRIPTION : Hold.ACQUISITION;
         }
-        return !parameter(request, WAIT, Duration.ZERO).isZero()
-                || StreamRelay.wantsStream(request)
-                || Collections.list(request.getHeaders("Prefer")).stream().anyMatch(PREFERRED_WAIT.asPredicate());
+        if (!parameter(request, WAIT, Duration.ZERO).isZero() || StreamRelay.wantsStream(request)) {
+            return path.contains("/tickets/") ? Hold.ACQUISITION : Hold.SUBSCRIPTION;
+        }
+        boolean waitsForLoad =
+                Collections.list(request.getHeaders("Prefer")).stream().anyMatch(PREFERRED_WAIT.asPredicate());
+        return waitsForLoad ? Hold.ACQUISITION : Hold.NONE;
     }
 
     private static Duration parameter(HttpServletRequest request, String name, Duration otherwise) {

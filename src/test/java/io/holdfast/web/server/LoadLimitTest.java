@@ -60,20 +60,22 @@ class LoadLimitTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            POST | /queues/q/receive     |     |                           | {"wait":"20s"} | true
-            POST | /locks/l/acquire      |     |                           | {"wait":"1m"}  | true
-            GET  | /events               | 30s |                           |                | true
-            GET  | /events               |     | Accept: text/event-stream |                | true
-            GET  | /caches/c/entries/k   |     | Prefer: a, wait=5         |                | true
-            POST | /sessions/s/keepalive |     |                           |                | false
-            POST | /locks/l/release      |     |                           | {"token":"1"}  | false
-            POST | /locks/l/acquire      |     |                           | {"wait":"0s"}  | false
-            PUT  | /caches/c/entries/k   |     |                           | {"wait":"20s"} | false
-            GET  | /events               | 0s  |                           |                | false
-            GET  | /caches/c/entries/k   |     | Prefer: wait=0            |                | false
+            POST | /queues/q/receive     |     |                           | {"wait":"20s"} | 45
+            POST | /queues/q/receive     | 20s |                           |                | 45
+            GET  | /events               | 30s |                           |                | 45
+            GET  | /events               |     | Accept: text/event-stream |                | 45
+            POST | /locks/l/acquire      |     |                           | {"wait":"1m"}  | 47
+            GET  | /tickets/7            | 30s |                           |                | 47
+            GET  | /caches/c/entries/k   |     | Prefer: a, wait=5         |                | 47
+            POST | /sessions/s/keepalive |     |                           |                | 50
+            POST | /locks/l/release      |     |                           | {"token":"1"}  | 50
+            POST | /locks/l/acquire      |     |                           | {"wait":"0s"}  | 50
+            PUT  | /caches/c/entries/k   |     |                           | {"wait":"20s"} | 50
+            GET  | /events               | 0s  |                           |                | 50
+            GET  | /caches/c/entries/k   |     | Prefer: wait=0            |                | 50
             """)
-    void lastTenthOfTheLimitIsReservedForRequestsThatDoNotWait(
-            String method, String path, String wait, String header, String body, boolean waits) {
+    void consumersLeaveRoomForAcquisitionsAndBothForRequestsThatDoNotWait(
+            String method, String path, String wait, String header, String body, int admitted) {
         var loadLimit = new LoadLimit(50, MEGABYTE);
         var reader = new BufferedRequestReader(1_000, new RandomIds(), List.of());
         var coordination = mock(CoordinationGroup.class);
@@ -100,7 +102,7 @@ class LoadLimitTest {
                 boolean isSpareStream = filter instanceof SpareFilter && request.getHeader("Accept") != null;
                 assertThat(thrown != null && thrown.problem().type().equals(ProblemType.OVERLOADED))
                         .as("refused as request %d", loadLimit.requests())
-                        .isEqualTo(waits && !isSpareStream && loadLimit.requests() > 45);
+                        .isEqualTo(!isSpareStream && loadLimit.requests() > admitted);
             }
         }
     }
