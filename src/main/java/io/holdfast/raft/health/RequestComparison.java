@@ -12,7 +12,10 @@ final class RequestComparison {
     /** An outcome is recent for a third of this time. The rest lets a circuit breaker notice the end of an outage. */
     private static final int LASTING_ROUNDS = 20;
 
-    /** An unready node may get no further request, and so no chance to succeed. */
+    /**
+     * An unready node may get no further request, and so no chance to succeed. It is therefore ready again after this time,
+     * and for as long again, one failure suffices to make it unready.
+     */
     private static final int MEMORY_ROUNDS = 60;
 
     /** The failures of one kind since its last success on this node. */
@@ -37,10 +40,10 @@ final class RequestComparison {
             failure.failedRound = round;
         });
         own.served().forEach(failures::remove);
-        failures.values().removeIf(failure -> round - failure.failedRound >= MEMORY_ROUNDS);
+        failures.values().removeIf(failure -> round - failure.failedRound >= 2 * MEMORY_ROUNDS);
         failures.forEach((kind, failure) -> compare(failure, servedElsewhere.contains(kind)));
         return failures.values().stream()
-                .filter(failure -> failure.isConfirmed)
+                .filter(failure -> failure.isConfirmed && round - failure.failedRound < MEMORY_ROUNDS)
                 .map(failure -> failure.detail)
                 .findFirst()
                 .orElse(null);

@@ -86,6 +86,16 @@ class RequestComparisonTest {
         assertThat(round(false, true)).isNull();
     }
 
+    @Test
+    void firstRequestThatFailsAfterThatMinuteNeedsNoNewConfirmation() {
+        confirm();
+        for (int round = 1; round <= 70; round++) {
+            round(false, true);
+        }
+
+        assertThat(round(true, true)).isNotNull();
+    }
+
     private void confirm() {
         for (int round = 1; round < 20; round++) {
             assertThat(round(true, true)).isNull();
