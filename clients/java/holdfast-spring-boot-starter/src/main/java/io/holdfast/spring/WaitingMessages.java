@@ -7,6 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The messages that the workers of a queue have received for its stopped listeners. They stay hidden, so that the workers
@@ -14,6 +16,8 @@ import java.util.function.Predicate;
  * instance may run its listener. The rest of a larger backlog is delayed on the server.
  */
 final class WaitingMessages {
+
+    private static final Logger LOG = LoggerFactory.getLogger(WaitingMessages.class);
 
     private static final int CAPACITY = 100;
 
@@ -29,8 +33,11 @@ final class WaitingMessages {
     /** Whether the backlog has exceeded the capacity since it was last empty. */
     private volatile boolean hasOverflowed;
 
-    void add(ReceivedMessage message) {
+    void add(String queue, ReceivedMessage message) {
         int size = releaseNanos.size();
+        if (size >= CAPACITY && !hasOverflowed) {
+            LOG.warn("Delaying the backlog of a stopped listener of {}; start it, or use separate queues", queue);
+        }
         hasOverflowed = size >= CAPACITY || (hasOverflowed && size > 0);
         if (size < CAPACITY) {
             releaseNanos.put(message, System.nanoTime() + waitOf(message).toNanos());

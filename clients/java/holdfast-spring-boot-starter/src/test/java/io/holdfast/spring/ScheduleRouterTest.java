@@ -95,6 +95,9 @@ class ScheduleRouterTest {
     }
 
     @AutoClose
+    private final CapturedLog log = new CapturedLog(WaitingMessages.class);
+
+    @AutoClose
     private final FakeNode node = new FakeNode();
 
     private final Queue<String> calls = new ConcurrentLinkedQueue<>();
@@ -241,6 +244,7 @@ class ScheduleRouterTest {
         send("r", "refresh");
         withStopped("plain").run(context -> {
             eventually(() -> calls.contains("refresh for r"));
+            assertThat(log.containing("stopped listener of jobs")).isNotEmpty();
             eventually(() -> delaysInMillis().size() == 20);
             assertThat(delaysInMillis()).allMatch(millis -> millis >= millisMin && millis <= millisMax);
             assertThat(delaysInMillis().stream().distinct().count() > 1).isEqualTo(millisMin < millisMax);
