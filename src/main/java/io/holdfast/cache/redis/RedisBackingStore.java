@@ -93,8 +93,12 @@ final class RedisBackingStore implements BackingStore, AutoCloseable {
             throw failed("this node is stopping", e);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RuntimeException cause) {
-                lastFailure = new Failure(WriteBackFailure.of(cause), System.nanoTime());
-                outcomes.failed(LOOKUP, "its lookups of cache entries in Redis fail");
+                var failure = WriteBackFailure.of(cause);
+                lastFailure = new Failure(failure, System.nanoTime());
+                // A refusal may concern only this key, which no other node is asked for.
+                if (failure.kind() != WriteBackFailure.Kind.REFUSED) {
+                    outcomes.failed(LOOKUP, "its lookups of cache entries in Redis fail");
+                }
             }
             throw failed(String.valueOf(e.getCause()), e);
         }

@@ -88,6 +88,20 @@ class FailoverTest {
         }
     }
 
+    @Test
+    void keyThatRedisRefusesToReadIsNoFailureOfTheNode() throws IOException {
+        try (var redis = new RedisServer(directory);
+                var fixture = new RedisCacheFixture(redis, "cluster", 1 << 30)) {
+            fixture.write("alice", "1");
+            fixture.writeBack();
+            redis.call(commands -> commands.set(commands.keys("*alice*").getFirst(), "of the wrong type"));
+
+            assertThatThrownBy(() -> lookUp(fixture, fixture)).isInstanceOf(Unreachable.class);
+
+            assertThat(fixture.outcomes.take().failed()).isEmpty();
+        }
+    }
+
     /** Each such failure replaces the connection, which the other lookups are using. */
     @Test
     void replicaIsStillReportedAfterManyConcurrentFailures() throws IOException {
