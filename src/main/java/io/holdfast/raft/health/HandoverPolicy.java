@@ -1,5 +1,6 @@
 package io.holdfast.raft.health;
 
+import static io.holdfast.raft.health.ServiceMeasurement.CHECK_MILLIS;
 import static io.holdfast.raft.health.ServiceMeasurement.ROUND_MILLIS;
 
 /**
@@ -34,8 +35,14 @@ public final class HandoverPolicy {
         this.hasRestarted = hasRestarted;
     }
 
-    /** Returns whether to offer the groups that this node leads now. Called by one thread, with a monotonic time. */
-    boolean tick(boolean isImpaired, boolean wasPaused, boolean isCold, long nowMillis) {
+    /**
+     * Returns whether to offer the groups that this node leads now. Called by one thread, with a monotonic time.
+     *
+     * @param elapsedMillis the time since the previous call
+     */
+    boolean tick(boolean isImpaired, long elapsedMillis, boolean isCold, long nowMillis) {
+        // With the default timeouts, a leader that pauses for a round loses its groups.
+        boolean wasPaused = elapsedMillis >= CHECK_MILLIS + ROUND_MILLIS;
         if (isImpaired || wasPaused) {
             if (state == State.TRUSTED) {
                 boolean isRecurrence = nowMillis - trustedAtMillis < 2 * probationMillis;

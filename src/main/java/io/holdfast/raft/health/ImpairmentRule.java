@@ -30,7 +30,7 @@ final class ImpairmentRule {
     private static final long FAILURE_MILLIS = 5_000;
 
     private static final long BUSY_FAILURE_MILLIS = 15_000;
-    static final long STALL_MILLIS = 2_000;
+    private static final long STALL_MILLIS = 2_000;
     private static final long SLOW_MILLIS = 100;
     private static final int SLOW_FACTOR = 5;
 

@@ -153,8 +153,7 @@ public final class NodeHealth {
         long extensionMillis = extension.next(own.portWaitMillis(), stepMillis);
         led.forEach(group -> group.leaderTasks().extendSessions(extensionMillis));
         var verdict = binding().get(self);
-        boolean wasPaused = elapsedMillis >= ImpairmentRule.STALL_MILLIS;
-        boolean isOfferDue = handover.tick(verdict != null, wasPaused, own.isCold(), nowMillis);
+        boolean isOfferDue = handover.tick(verdict != null, elapsedMillis, own.isCold(), nowMillis);
         if (verdict != null && own.threads() != Threads.AVAILABLE) {
             isExitDue = restart.tick(members(groups), links.reports(nowMillis), verdicts.keySet(), stepMillis);
             return;

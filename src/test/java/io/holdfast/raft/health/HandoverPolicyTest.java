@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HandoverPolicyTest {
@@ -24,6 +25,14 @@ class HandoverPolicyTest {
         assertThat(probationMillis(isPause)).isEqualTo(60_000);
     }
 
+    @ParameterizedTest
+    @CsvSource({"400, false", "1000, true"})
+    void pauseThatCausesAnElectionStartsAProbation(long pauseMillis, boolean declines) {
+        policy.tick(false, TICK_MILLIS + pauseMillis, false, nowMillis);
+
+        assertThat(policy.declinesLeadership()).isEqualTo(declines);
+    }
+
     @Test
     void frequentFaultsExtendTheProbationWithoutDoublingIt() {
         for (int fault = 0; fault < 100; fault++) {
@@ -40,10 +49,10 @@ class HandoverPolicyTest {
     void onlyARestartedNodeIsOnProbationWhileItIsCold(boolean hasRestarted) {
         var started = new HandoverPolicy(hasRestarted);
 
-        started.tick(false, false, true, 0);
+        started.tick(false, TICK_MILLIS, true, 0);
         assertThat(started.declinesLeadership()).isEqualTo(hasRestarted);
 
-        started.tick(false, false, false, 20_000);
+        started.tick(false, TICK_MILLIS, false, 20_000);
         assertThat(started.declinesLeadership()).isFalse();
     }
 
@@ -78,7 +87,7 @@ class HandoverPolicyTest {
     }
 
     private long probationMillis(boolean isPause) {
-        policy.tick(!isPause, isPause, false, nowMillis);
+        policy.tick(!isPause, isPause ? 4_000 : TICK_MILLIS, false, nowMillis);
         long start = nowMillis;
         while (policy.declinesLeadership()) {
             offers(false, TICK_MILLIS);
@@ -90,7 +99,7 @@ class HandoverPolicyTest {
         int offers = 0;
         for (long end = nowMillis + millis; nowMillis < end; ) {
             nowMillis += TICK_MILLIS;
-            offers += policy.tick(isImpaired, false, false, nowMillis) ? 1 : 0;
+            offers += policy.tick(isImpaired, TICK_MILLIS, false, nowMillis) ? 1 : 0;
         }
         return offers;
     }
