@@ -1,8 +1,6 @@
 package io.holdfast.web.server;
 
 import io.holdfast.cluster.RequestOutcomes;
-import io.holdfast.web.Problem;
-import io.holdfast.web.ProblemType;
 import io.holdfast.web.routing.ProbeValve;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
@@ -44,8 +42,7 @@ final class CompletionValve extends ValveBase implements AccessLog {
         }
         outcomes.served(ANY_REQUEST);
         if (request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE) instanceof String route) {
-            if (request.getAttribute(Problem.SENT) instanceof Problem sent
-                    && sent.type().equals(ProblemType.INTERNAL)) {
+            if (response.getStatus() == HttpStatus.INTERNAL_SERVER_ERROR.value()) {
                 outcomes.failed(route, "those for " + route + " get the status 500");
             } else if (response.getStatus() < HttpStatus.BAD_REQUEST.value()) {
                 outcomes.served(route);
