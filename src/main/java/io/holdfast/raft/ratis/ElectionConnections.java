@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 
@@ -42,15 +43,22 @@ final class ElectionConnections implements AutoCloseable {
 
     private void maintain() {
         var targets = targets();
-        synchronized (this) {
-            links.forEach((target, link) -> {
-                if (!targets.contains(target)) {
-                    link.close();
-                }
-            });
-            links.keySet().retainAll(targets);
-        }
+        discardIf(target -> !targets.contains(target));
         targets.forEach(target -> to(target.group(), target.address()).maintain());
+    }
+
+    /** Closes the connections of a group. They are opened again as usual. */
+    void discard(RaftGroupId group) {
+        discardIf(target -> target.group().equals(group));
+    }
+
+    private synchronized void discardIf(Predicate<Target> isUnwanted) {
+        links.forEach((target, link) -> {
+            if (isUnwanted.test(target)) {
+                link.close();
+            }
+        });
+        links.keySet().removeIf(isUnwanted);
     }
 
     private Set<Target> targets() {

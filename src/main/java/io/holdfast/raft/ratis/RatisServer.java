@@ -43,7 +43,7 @@ public final class RatisServer implements AutoCloseable {
     private final ClientId self = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
 
-    private RatisServer(RaftServer server, ConsensusRequestInterceptor interceptor, RoleThreads threads) {
+    RatisServer(RaftServer server, ConsensusRequestInterceptor interceptor, RoleThreads threads) {
         this.server = server;
         this.interceptor = interceptor;
         this.threads = threads;
@@ -161,8 +161,12 @@ public final class RatisServer implements AutoCloseable {
                 self, server.getId(), group, calls.incrementAndGet(), to, timeoutMillis))));
     }
 
-    /** Gives up the leadership without a successor, so that the other members elect one after their timeout. */
+    /**
+     * Gives up the leadership without a successor, so that the other members elect one after their timeout. This server can
+     * be elected again only if it can open new connections.
+     */
     public void stepDown(RaftGroupId group, long timeoutMillis) {
+        ((SocketServerRpc) server.getServerRpc()).connections().discard(group);
         require(call(() -> server.transferLeadership(new TransferLeadershipRequest(
                 self, server.getId(), group, calls.incrementAndGet(), null, timeoutMillis))));
     }

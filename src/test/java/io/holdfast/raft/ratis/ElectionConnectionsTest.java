@@ -1,6 +1,7 @@
 package io.holdfast.raft.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
 
 import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
@@ -15,6 +16,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +28,10 @@ class ElectionConnectionsTest {
 
     private final List<FilteredSocket> sockets = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isStarved = new AtomicBoolean();
+    private final int firstPort = Ports.free();
+    private final int secondPort = Ports.free();
+    private final RaftPeer n1 = BareGroup.peer("n1", firstPort);
+    private final RaftPeer n2 = BareGroup.peer("n2", secondPort);
 
     /** Discards what is written, like a firewall that has forgotten the connection. */
     private static final class FilteredSocket extends Socket {
@@ -63,19 +70,26 @@ class ElectionConnectionsTest {
         electAfter(() -> sockets.forEach(socket -> socket.isForgotten = true), directory);
     }
 
-    private void electAfter(Runnable fault, Path directory) throws IOException {
-        int leaderPort = Ports.free();
-        var n1 = BareGroup.peer("n1", leaderPort);
-        var n2 = BareGroup.peer("n2", Ports.free());
-        try (var group = new BareGroup(directory, null)
-                .connectingWith(this::newSocket)
-                .tuned(settings -> RaftServerConfigKeys.Log.setLogMetadataEnabled(settings, false))) {
+    /** With an expired certificate, it can open no new ones. */
+    @Test
+    void leaderThatStepsDownKeepsNoConnectionWithWhichToBeElectedAgain(@TempDir Path directory) throws IOException {
+        try (var group = newGroup(directory)) {
             var first = group.start(n1, List.of(n1));
-            var second = group.start(n2, List.of());
-            group.append(first);
-            group.join(first, n1, n2);
-            group.awaitApplied(second, group.append(first));
-            Eventually.until(() -> connectionsTo(leaderPort) == 2);
+            join(group, first);
+            // One replicates, and the others are kept for an election.
+            Eventually.until(() -> connectionsTo(secondPort) >= 3);
+            isStarved.set(true);
+
+            new RatisServer(first, mock(), mock()).stepDown(group.id(), BareGroup.TIMEOUT.toMillis());
+
+            Eventually.until(() -> connectionsTo(secondPort) == 0);
+        }
+    }
+
+    private void electAfter(Runnable fault, Path directory) throws IOException {
+        try (var group = newGroup(directory)) {
+            var first = group.start(n1, List.of(n1));
+            var second = join(group, first);
             long term = group.replicaOf(first).getInfo().getCurrentTerm();
 
             fault.run();
@@ -84,6 +98,22 @@ class ElectionConnectionsTest {
             group.awaitApplied(first, group.append(second));
             assertThat(group.replicaOf(second).getInfo().getCurrentTerm()).isEqualTo(term + 1);
         }
+    }
+
+    private BareGroup newGroup(Path directory) {
+        return new BareGroup(directory, null)
+                .connectingWith(this::newSocket)
+                .tuned(settings -> RaftServerConfigKeys.Log.setLogMetadataEnabled(settings, false));
+    }
+
+    /** Returns the second member once it has opened its connections. */
+    private RaftServer join(BareGroup group, RaftServer first) throws IOException {
+        var second = group.start(n2, List.of());
+        group.append(first);
+        group.join(first, n1, n2);
+        group.awaitApplied(second, group.append(first));
+        Eventually.until(() -> connectionsTo(firstPort) == 2);
+        return second;
     }
 
     private long connectionsTo(int port) {
