@@ -205,7 +205,7 @@ final class ImpairmentRule {
         }
         var usual = reports.keySet().stream()
                 .filter(other -> !other.equals(node))
-                .mapToLong(other -> reportOf(other).syncMillis())
+                .mapToLong(other -> controlMillis(reportOf(other)))
                 .filter(millis -> millis >= 0)
                 .summaryStatistics();
         if (usual.getCount() >= 2 && isSlow(report.syncMillis(), usual.getMax())) {
@@ -217,6 +217,13 @@ final class ImpairmentRule {
             return impaired(Cause.SLOW_DISK, detail, false);
         }
         return Optional.empty();
+    }
+
+    /** A disk has too few samples if it is idle, but also if its syncs take seconds. */
+    private static long controlMillis(ServiceReport report) {
+        return report.syncMillis() < 0 && report.recentStallMillis() > 0
+                ? report.recentStallMillis()
+                : report.syncMillis();
     }
 
     private Optional<Impairment> slowResponses(String node, ServiceReport report) {

@@ -312,7 +312,8 @@ class ImpairmentRuleTest {
                     var member = nodes.get(node);
                     member.stallMillis = seed % 2 == 0 ? waitMillis + random.nextLong(1_000) : 0;
                     member.recentStallMillis = Math.min(waitMillis + random.nextLong(1_000), 8_000);
-                    member.syncMillis = random.nextLong(200, 400);
+                    // After long waits, a member may have too few samples.
+                    member.syncMillis = waitMillis > 4_000 && random.nextBoolean() ? -1 : random.nextLong(200, 400);
                 }
             }
 
