@@ -23,6 +23,12 @@ x-node: &node
     retries: 5
     start_period: 60s
 
+# n1 builds or pulls the image for all nodes: concurrent builds of one tag fail with the containerd image store.
+# docker-compose 1.29 ignores pull_policy and may begin with any node. It also ignores !reset, so there every node can build.
+x-node-without-build: &node-without-build
+  <<: [*node, !reset {build: {context: ..}}]
+  pull_policy: never
+
 x-environment: &environment
   # NODE/PEER_HOST:PEER_PORT/CLIENT_URL. Nodes reach one another by their names on the Compose network; the client URL
   # is the published one, because a redirect has to work from outside.
@@ -46,7 +52,6 @@ x-environment: &environment
 services:
   n1:
     <<: *node
-    # n1 builds or pulls the image for all nodes: concurrent builds of one tag fail with the containerd image store.
     build:
       context: ..
     environment:
@@ -56,8 +61,7 @@ services:
     volumes: ["n1-data:/data"]
 
   n2:
-    <<: *node
-    pull_policy: never
+    <<: *node-without-build
     environment:
       <<: *environment
       HOLDFAST_NODE_ID: n2
@@ -65,8 +69,7 @@ services:
     volumes: ["n2-data:/data"]
 
   n3:
-    <<: *node
-    pull_policy: never
+    <<: *node-without-build
     environment:
       <<: *environment
       HOLDFAST_NODE_ID: n3

@@ -96,13 +96,11 @@ class ContainerFilesTest {
     }
 
     /** Concurrent builds of one tag fail with the containerd image store. */
+    /** The builds depend on the version of Compose, so {@code .ci/check-image} counts them. */
     @Test
-    void onlyOneNodeBuildsOrPullsTheImage() throws IOException {
+    void onlyOneNodePullsTheImage() throws IOException {
         var services = compose().at("services");
 
-        assertThat(NODES)
-                .filteredOn(node -> services.at(node + ".build").isThere())
-                .containsExactly("n1");
         assertThat(NODES)
                 .filteredOn(node -> !services.at(node + ".pull_policy").isThere())
                 .containsExactly("n1");
