@@ -155,7 +155,7 @@ final class QueueWorker implements Runnable {
         }
         predecessors = List.of();
         while (!isStopping) {
-            router.waiting.remove(message -> router.route(endpoint, message).isPresent(), this::release);
+            router.waiting.release(message -> router.route(endpoint, message).isPresent(), this::settle);
             var messages = receive();
             startNanos.clear();
             messages.forEach(message -> message.keepHidden(new Loss(this, message)));
@@ -168,7 +168,7 @@ final class QueueWorker implements Runnable {
             }
         }
         acknowledge(done);
-        router.waiting.remove(message -> true, this::release);
+        router.waiting.release(message -> true, this::settle);
     }
 
     /** Waits until the method is below its concurrency. Returns false if its listener or this worker is stopped. */

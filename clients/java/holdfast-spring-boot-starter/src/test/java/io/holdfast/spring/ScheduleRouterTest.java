@@ -225,7 +225,7 @@ class ScheduleRouterTest {
     void smallBacklogOfAStoppedListenerIsSoonOfferedToOtherInstances() {
         sendAttempt("m", "", 6);
         withStopped("plain").run(context -> {
-            // After 3 s. In a backlog that overflows, the message would wait for at least 30 s.
+            // After 3 s.
             await().atMost(Duration.ofSeconds(25))
                     .until(() -> !node.calls("/receipts/m/release").isEmpty());
             assertThat(node.calls("/receipts/m/release").get(0).text()).doesNotContain("delay");
@@ -233,7 +233,7 @@ class ScheduleRouterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 1200, 2000", "10, 30000, 60000", "30, 237376, 237376", "90, 86400000, 86400000"})
+    @CsvSource({"30, 118688, 356064", "90, 43200000, 129600000"})
     void largerBacklogOfAStoppedListenerIsDelayedOnTheServer(int attempt, long millisMin, long millisMax) {
         for (int number = 0; number < 100; number++) {
             sendAttempt("held" + number, "", 90);
@@ -247,8 +247,23 @@ class ScheduleRouterTest {
             assertThat(log.containing("stopped listener of jobs")).isNotEmpty();
             eventually(() -> delaysInMillis().size() == 20);
             assertThat(delaysInMillis()).allMatch(millis -> millis >= millisMin && millis <= millisMax);
-            assertThat(delaysInMillis().stream().distinct().count() > 1).isEqualTo(millisMin < millisMax);
+            assertThat(delaysInMillis().stream().distinct()).hasSizeGreaterThan(1);
             assertThat(node.calls).noneMatch(call -> call.text().contains("reason"));
+        });
+    }
+
+    /** The messages return to the front of the queue, and one pass takes longer than their first intervals. */
+    @ParameterizedTest
+    @CsvSource({"40, 80", "130, 10"})
+    void backlogOfAStoppedListenerLeavesTimeForOtherListenersOnASlowNetwork(int backlog, long latencyMillis) {
+        var queue = new OrderedQueue(node, latencyMillis);
+        for (int number = 0; number < backlog; number++) {
+            queue.add("");
+        }
+        var last = queue.add("refresh");
+        withStopped("plain").run(context -> {
+            await().atMost(Duration.ofMinutes(2)).until(() -> calls.contains("refresh for " + last));
+            assertThat(queue.deliveries()).isLessThan(2 * backlog);
         });
     }
 
