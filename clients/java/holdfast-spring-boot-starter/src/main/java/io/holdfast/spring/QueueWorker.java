@@ -197,7 +197,7 @@ final class QueueWorker implements Runnable {
         done = List.of();
         try {
             try {
-                var messages = queue.acknowledgeAndReceive(processed, endpoint.batch(), POLL);
+                var messages = queue.acknowledgeAndReceive(processed, endpoint.batch(), router.waiting.untilDue(POLL));
                 fault = null;
                 if (queue.acknowledgesInBackground()) {
                     return messages;

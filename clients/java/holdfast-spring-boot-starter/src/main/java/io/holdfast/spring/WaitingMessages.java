@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
  * reach those behind them, and a listener that starts gets them at once. Each is released from time to time, because another
  * instance may run its listener. The rest of a larger backlog is delayed on the server.
  *
- * <p>A released message returns to the front of the queue. The releases are therefore paced by their own duration, so that a
- * backlog of any size, on any network, leaves the workers time for other messages.
+ * <p>A released message returns to the front of the queue. The returns are therefore spaced by a multiple of the duration of
+ * a release, so that a backlog of any size, on any network, leaves the workers time for other messages.
  */
 final class WaitingMessages {
 
@@ -31,53 +31,68 @@ final class WaitingMessages {
 
     private static final double WAIT_SECONDS_MAX = Duration.ofDays(1).toSeconds();
 
-    /** A release and the receive that follows it take about a quarter of a worker's time at most. */
-    private static final int PACING_FACTOR = 8;
+    /** A return costs a release and a receive, so the backlog takes at most half of a worker's time. */
+    private static final int RELEASES_PER_RETURN = 4;
 
-    private final Map<ReceivedMessage, Long> releaseNanos = new ConcurrentHashMap<>();
-
-    /** The earliest time at which a message that is added now may return. Each release postpones it. */
-    private final AtomicLong pacedNanos = new AtomicLong(System.nanoTime());
-
+    private final Map<ReceivedMessage, Long> dueNanos = new ConcurrentHashMap<>();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
+    /** The time that was reserved for the latest return. */
+    private final AtomicLong slotNanos = new AtomicLong(System.nanoTime());
+
+    /** Approaches the median duration of a release in small steps, so that one stalled call has little effect. */
+    private final AtomicLong releaseNanos = new AtomicLong(Duration.ofMillis(1).toNanos());
+
     void add(String queue, ReceivedMessage message) {
-        if (releaseNanos.size() < CAPACITY) {
-            releaseNanos.put(message, System.nanoTime() + waitNanos(message, 1));
+        long waitNanos = Math.max(backoffNanos(message), reserveSlot());
+        if (dueNanos.size() < CAPACITY) {
+            dueNanos.put(message, System.nanoTime() + waitNanos);
             return;
         }
         if (!hasWarned.getAndSet(true)) {
             LOG.warn("Delaying the backlog of a stopped listener of {}; start it, or use separate queues", queue);
         }
-        // Without jitter, the messages would return together, and a busy instance would get only one of them.
-        var delay =
-                Duration.ofNanos(waitNanos(message, ThreadLocalRandom.current().nextDouble(0.5, 1.5)));
-        pace(() -> message.release(delay));
+        measure(() -> message.release(Duration.ofNanos(waitNanos)));
     }
 
     /**
-     * Releases the messages that are wanted or have waited long enough.
+     * Releases the messages that are wanted or due.
      *
      * @param settle runs the release of a message, and handles its failure
      */
     void release(Predicate<ReceivedMessage> isWanted, BiConsumer<ReceivedMessage, Runnable> settle) {
-        releaseNanos.forEach((message, nanos) -> {
+        dueNanos.forEach((message, nanos) -> {
             boolean isOver = System.nanoTime() - nanos >= 0 || message.isLost();
-            if ((isOver || isWanted.test(message)) && releaseNanos.remove(message) != null) {
-                settle.accept(message, () -> pace(message::release));
+            if ((isOver || isWanted.test(message)) && dueNanos.remove(message) != null) {
+                settle.accept(message, () -> measure(message::release));
             }
         });
     }
 
-    private long waitNanos(ReceivedMessage message, double jitter) {
-        double seconds = jitter * Math.min(Math.pow(GROWTH, message.attempt()), WAIT_SECONDS_MAX);
-        return Math.max((long) (seconds * 1e9), pacedNanos.get() - System.nanoTime());
+    /** Returns the time until the next message is due, or the given limit if that is shorter. */
+    Duration untilDue(Duration limit) {
+        long now = System.nanoTime();
+        long nanos = dueNanos.values().stream().mapToLong(due -> due - now).reduce(limit.toNanos(), Math::min);
+        return Duration.ofNanos(Math.max(nanos, 0));
     }
 
-    private void pace(Runnable release) {
+    /** Without jitter, the messages would return together, and a busy instance would get only one of them. */
+    private static long backoffNanos(ReceivedMessage message) {
+        double seconds = Math.min(Math.pow(GROWTH, message.attempt()), WAIT_SECONDS_MAX);
+        return (long) (seconds * ThreadLocalRandom.current().nextDouble(0.5, 1.5) * 1e9);
+    }
+
+    /** Returns the nanoseconds until the slot. */
+    private long reserveSlot() {
+        long now = System.nanoTime();
+        long spacing = RELEASES_PER_RETURN * releaseNanos.get();
+        return slotNanos.updateAndGet(slot -> now + Math.max(slot - now, 0) + spacing) - now;
+    }
+
+    private void measure(Runnable release) {
         long start = System.nanoTime();
         release.run();
-        long pause = PACING_FACTOR * (System.nanoTime() - start);
-        pacedNanos.updateAndGet(nanos -> start + Math.max(nanos - start, 0) + pause);
+        long sample = System.nanoTime() - start;
+        releaseNanos.updateAndGet(nanos -> Math.max(nanos * 4 / 5, Math.min(sample, nanos * 5 / 4)));
     }
 }

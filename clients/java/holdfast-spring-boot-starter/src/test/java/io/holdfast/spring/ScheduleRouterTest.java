@@ -225,7 +225,7 @@ class ScheduleRouterTest {
     void smallBacklogOfAStoppedListenerIsSoonOfferedToOtherInstances() {
         sendAttempt("m", "", 6);
         withStopped("plain").run(context -> {
-            // After 3 s.
+            // After about 3 s.
             await().atMost(Duration.ofSeconds(25))
                     .until(() -> !node.calls("/receipts/m/release").isEmpty());
             assertThat(node.calls("/receipts/m/release").get(0).text()).doesNotContain("delay");
@@ -253,17 +253,36 @@ class ScheduleRouterTest {
     }
 
     /** The messages return to the front of the queue, and one pass takes longer than their first intervals. */
-    @ParameterizedTest
-    @CsvSource({"40, 80", "130, 10"})
-    void backlogOfAStoppedListenerLeavesTimeForOtherListenersOnASlowNetwork(int backlog, long latencyMillis) {
-        var queue = new OrderedQueue(node, latencyMillis);
+    @Test
+    void backlogOfAStoppedListenerLeavesTimeForOtherListenersOnASlowNetwork() {
+        int backlog = 110;
+        var queue = new OrderedQueue(node, 30);
         for (int number = 0; number < backlog; number++) {
             queue.add("");
         }
         var last = queue.add("refresh");
         withStopped("plain").run(context -> {
             await().atMost(Duration.ofMinutes(2)).until(() -> calls.contains("refresh for " + last));
-            assertThat(queue.deliveries()).isLessThan(2 * backlog);
+            // Two deliveries of each are expected, if the returns take half of the time.
+            assertThat(queue.deliveries()).isLessThan(4 * backlog);
+        });
+    }
+
+    @Test
+    void oneStalledReleaseDoesNotDelayTheBacklog() {
+        node.on("/receipts/m0/release", call -> {
+            Waits.sleep(2_000);
+            return null;
+        });
+        for (int number = 0; number < 100; number++) {
+            sendAttempt("held" + number, "", 90);
+        }
+        for (int number = 0; number < 5; number++) {
+            sendAttempt("m" + number, "", 1);
+        }
+        withStopped("plain").run(context -> {
+            eventually(() -> delaysInMillis().size() >= 5);
+            assertThat(delaysInMillis()).allMatch(millis -> millis <= 1_800);
         });
     }
 
