@@ -95,7 +95,6 @@ class ContainerFilesTest {
                         .isEqualTo(Map.of("extends", Map.of("file", "docker/docker-compose.yml", "service", node))));
     }
 
-    /** Concurrent builds of one tag fail with the containerd image store. */
     /** The builds depend on the version of Compose, so {@code .ci/check-image} counts them. */
     @Test
     void onlyOneNodePullsTheImage() throws IOException {
