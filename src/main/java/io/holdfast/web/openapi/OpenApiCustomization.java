@@ -110,7 +110,10 @@ final class OpenApiCustomization implements OpenApiCustomizer {
                         .forEach((method, operation) -> complete(parts, path, method, operation)));
         parts.problems().share(api.getPaths());
         new ApiParameters(components).share(api.getPaths());
-        ProblemFields.addToEvent(requireNonNull(components.getSchemas().get("Event")));
+        var event = components.getSchemas().get("Event");
+        if (event != null) {
+            ProblemFields.addToEvent(event);
+        }
         ApiOrder.sort(components);
     }
 
