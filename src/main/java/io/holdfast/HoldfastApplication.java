@@ -7,6 +7,7 @@ import io.holdfast.startup.LogFileCheck;
 import io.holdfast.startup.MachineCheck;
 import io.holdfast.startup.NestedJar;
 import io.holdfast.startup.StartFailure;
+import io.holdfast.startup.StartupCompilation;
 import io.holdfast.startup.UnsafeAccess;
 import java.util.List;
 import org.springframework.boot.SpringApplication;
@@ -50,7 +51,7 @@ public class HoldfastApplication {
             var application = new SpringApplication(HoldfastApplication.class);
             application.addListeners(new LogFileCheck(System.err), new MachineCheck());
             DisposableNode.configure(application, System.out, System.err);
-            application.run(args);
+            StartupCompilation.limitDuring(() -> application.run(args));
         } catch (RuntimeException e) {
             endWithCode(e);
             throw e;
