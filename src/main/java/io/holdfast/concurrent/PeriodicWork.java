@@ -40,8 +40,8 @@ public enum PeriodicWork {
     MEMBERSHIP(Lane.STATE, 1_000),
     /** Balances the leaders by their load. */
     LEADER_LOAD(Lane.STATE, 1_000),
-    /** Registers this node's address, labels and role, and detects its removal. */
-    REGISTRATION(Lane.STATE, 1_000),
+    /** Registers this node's address, labels and role, and detects its removal. A new cluster's first write waits for it. */
+    REGISTRATION(Lane.STATE, 250),
     /** Measures the state, and compares it with the capacity of each node. */
     MEMORY(Lane.STATE, 1_000),
 

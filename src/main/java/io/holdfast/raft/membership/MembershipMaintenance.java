@@ -57,7 +57,7 @@ public final class MembershipMaintenance {
         this.onRemoved = onRemoved;
     }
 
-    /** Runs the due tasks; called about every second with a monotonic time. */
+    /** Runs the due tasks; called several times a second with a monotonic time. */
     public void tick(LocalGroup coordination, long nowMillis) {
         if (!nodeRegistry.hasRegistry()) {
             return;

@@ -53,7 +53,7 @@ public final class NodeRegistration {
         }
     }
 
-    /** A voter registers whenever the registry differs, any other node once after its start. Called every second. */
+    /** A voter registers whenever the registry differs, any other node once after its start. */
     public void tick(LocalGroup coordination) {
         boolean isDone = coordination.isMember() ? nodeRegistry.has(location) : confirmed;
         boolean isLeaving =
