@@ -61,6 +61,15 @@ final class ScheduleRouter {
         return isRunning.test(endpoint.id());
     }
 
+    /** Returns the number of workers of the running listeners, and at least one. */
+    int workers() {
+        int running = endpoints.stream()
+                .filter(this::isRunning)
+                .mapToInt(ListenerEndpoint::concurrency)
+                .sum();
+        return Math.max(running, 1);
+    }
+
     /** Returns the permits that limit a method to its concurrency, on whichever threads it runs. */
     Semaphore permits(ListenerEndpoint endpoint) {
         return Objects.requireNonNull(permits.get(endpoint.method()));

@@ -17,7 +17,7 @@ final class OrderedQueue {
 
     private static final class Entry {
         String schedule;
-        int attempt;
+        int attempt = 1;
         boolean isInFlight;
         long visibleNanos = System.nanoTime();
     }
@@ -39,7 +39,7 @@ final class OrderedQueue {
         });
     }
 
-    /** Returns the ID of the new message. */
+    /** Adds a message that was released once before, and returns its ID. */
     synchronized int add(String schedule) {
         var entry = new Entry();
         entry.schedule = schedule;
@@ -48,7 +48,7 @@ final class OrderedQueue {
     }
 
     synchronized int deliveries() {
-        return entries.stream().mapToInt(entry -> entry.attempt).sum();
+        return entries.stream().mapToInt(entry -> entry.attempt - 1).sum();
     }
 
     private synchronized List<Map<String, ?>> receive() {
