@@ -186,7 +186,7 @@ final class ApiProblems {
     }
 
     private Example example(ProblemType type) {
-        if (components.getExamples() == null || !components.getExamples().containsKey(type.code())) {
+        if (!components.getExamples().containsKey(type.code())) {
             var problem = Problem.of(type, type.title() + ". The detail field describes the cause and the remedy.");
             components.addExamples(
                     type.code(), new Example().summary(type.title()).value(problem.body(SOMEWHERE)));

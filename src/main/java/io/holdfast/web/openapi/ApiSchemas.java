@@ -60,7 +60,7 @@ final class ApiSchemas {
     }
 
     private boolean isKnown(String name) {
-        return components.getSchemas() != null && components.getSchemas().containsKey(name);
+        return components.getSchemas().containsKey(name);
     }
 
     /** Removes the referenced schema from the document and returns it. */

@@ -1,6 +1,7 @@
 package io.holdfast.web.openapi;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElseGet;
 
 import io.holdfast.web.SessionResources;
 import io.holdfast.web.routing.AnyNodeCollection;
@@ -22,6 +23,7 @@ import io.swagger.v3.oas.models.responses.ApiResponses;
 import io.swagger.v3.oas.models.security.SecurityRequirement;
 import io.swagger.v3.oas.models.security.SecurityScheme;
 import io.swagger.v3.oas.models.servers.Server;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -91,7 +93,7 @@ final class OpenApiCustomization implements OpenApiCustomizer {
                         .license(new License().name("Apache License 2.0").identifier("Apache-2.0")))
                 .servers(List.of(new Server().url("/").description("This node")))
                 .tags(ApiOrder.tags());
-        var components = api.getComponents() == null ? new Components() : api.getComponents();
+        var components = withAllMaps(requireNonNullElseGet(api.getComponents(), Components::new));
         api.components(components);
         components.addSecuritySchemes(
                 KEY,
@@ -115,6 +117,15 @@ final class OpenApiCustomization implements OpenApiCustomizer {
             ProblemFields.addToEvent(event);
         }
         ApiOrder.sort(components);
+    }
+
+    /** Swagger's model creates a map with its first entry, and a document of selected paths may have none. */
+    private static Components withAllMaps(Components components) {
+        return components
+                .schemas(requireNonNullElseGet(components.getSchemas(), HashMap::new))
+                .parameters(requireNonNullElseGet(components.getParameters(), HashMap::new))
+                .responses(requireNonNullElseGet(components.getResponses(), HashMap::new))
+                .examples(requireNonNullElseGet(components.getExamples(), HashMap::new));
     }
 
     /** Helpers for the parts that all operations share, and the texts of each. */
