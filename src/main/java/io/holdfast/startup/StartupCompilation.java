@@ -11,7 +11,7 @@ import javax.management.ObjectName;
  * Keeps the JVM's optimizing compiler, C2, away from the code that loads classes and creates beans. Compiling that code
  * takes about as much CPU time as running it, and ends too late to help.
  *
- * <p>A method that C2 has skipped keeps the code of C1 for good. The list therefore omits the JDK's strings and
+ * <p>A method that C2 has skipped keeps the code of C1 permanently. The list therefore omits the JDK's strings and
  * collections, and everything that applies the log, which is also busy during a start.
  */
 public final class StartupCompilation {
@@ -38,11 +38,17 @@ public final class StartupCompilation {
     private StartupCompilation() {}
 
     public static void limitDuring(Runnable start) {
-        boolean isLimited = addDirective();
+        boolean isLimited = hasC1() && addDirective();
         start.run();
         if (isLimited) {
             command("compilerDirectivesRemove");
         }
+    }
+
+    /** Without C1, the skipped methods would stay interpreted. */
+    private static boolean hasC1() {
+        var options = command("vmFlags");
+        return !options.contains("-XX:-TieredCompilation") && !options.contains("-XX:CompilationMode=high");
     }
 
     private static boolean addDirective() {
