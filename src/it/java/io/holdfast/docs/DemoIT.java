@@ -2,6 +2,7 @@ package io.holdfast.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.embedded.EmbeddedNode;
 import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.Launcher;
 import io.holdfast.fixture.Tool;
@@ -52,7 +53,12 @@ class DemoIT {
                         .noneMatch(process ->
                                 process.info().commandLine().orElse("").contains(temporary.toString())),
                 "a node of the demo is still running");
-        assertThat(temporary).isEmptyDirectory();
+        // Unlike a process, a killed embedded node can write to its data directory while the demo deletes it.
+        for (var tour : temporary.toFile().listFiles()) {
+            assertThat(EmbeddedNode.isEnabled()).as("%s remains", tour).isTrue();
+            assertThat(tour.list()).containsOnly(".holdfast");
+            assertThat(tour.toPath().resolve(".holdfast/n1/node.log")).doesNotExist();
+        }
         assertThat(home.resolve(".holdfast").toFile().list()).containsExactly("cluster");
         assertThat(home.resolve(".holdfast/cluster")).hasContent(OWN_CLUSTER);
     }
