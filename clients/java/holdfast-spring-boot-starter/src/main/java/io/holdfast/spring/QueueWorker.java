@@ -309,7 +309,7 @@ final class QueueWorker implements Runnable {
             return process(target.get(), List.of(message), this::acknowledge);
         }
         if (isStopping || router.hasListener(message)) {
-            settle(message, () -> router.waiting.add(endpoint.queue(), message, router.workers()));
+            settle(message, () -> router.waiting.add(endpoint.queue(), message, router.freeWorkers()));
             return false;
         }
         // Not a dead letter at once, because another version of the application may have the method.

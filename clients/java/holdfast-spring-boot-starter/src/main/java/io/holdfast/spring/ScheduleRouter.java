@@ -61,13 +61,13 @@ final class ScheduleRouter {
         return isRunning.test(endpoint.id());
     }
 
-    /** Returns the number of workers of the running listeners, and at least one. */
-    int workers() {
-        int running = endpoints.stream()
+    /** Returns the number of workers that run no method, and at least one. */
+    int freeWorkers() {
+        int free = endpoints.stream()
                 .filter(this::isRunning)
-                .mapToInt(ListenerEndpoint::concurrency)
+                .mapToInt(endpoint -> permits(endpoint).availablePermits())
                 .sum();
-        return Math.max(running, 1);
+        return Math.max(free, 1);
     }
 
     /** Returns the permits that limit a method to its concurrency, on whichever threads it runs. */

@@ -31,7 +31,7 @@ final class WaitingMessages {
 
     private static final double WAIT_SECONDS_MAX = Duration.ofDays(1).toSeconds();
 
-    /** A return costs a release and a receive, so the backlog takes at most half of the workers' time. */
+    /** A return costs a worker two calls, so the backlog takes at most half of the free workers' time. */
     private static final int RELEASES_PER_RETURN = 4;
 
     private final Map<ReceivedMessage, Long> dueNanos = new ConcurrentHashMap<>();
@@ -43,10 +43,9 @@ final class WaitingMessages {
     /** Approaches the median duration of a release in small steps, so that one stalled call has little effect. */
     private final AtomicLong releaseNanos = new AtomicLong(Duration.ofMillis(1).toNanos());
 
-    /** @param workers the number of workers that share the queue's messages */
-    void add(String queue, ReceivedMessage message, int workers) {
+    void add(String queue, ReceivedMessage message, int freeWorkers) {
         // Only a message that has come back shows that no other instance is taking the backlog.
-        long spacing = message.attempt() > 1 ? RELEASES_PER_RETURN * releaseNanos.get() / workers : 0;
+        long spacing = message.attempt() > 1 ? RELEASES_PER_RETURN * releaseNanos.get() / freeWorkers : 0;
         long waitNanos = Math.max(backoffNanos(message), reserveSlot(spacing));
         if (dueNanos.size() < CAPACITY) {
             dueNanos.put(message, System.nanoTime() + waitNanos);

@@ -3,7 +3,7 @@ package io.holdfast.spring;
 import io.holdfast.client.FakeNode;
 import io.holdfast.client.FakeNode.Answer;
 import io.holdfast.client.Waits;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /** Serves a queue on a fake node. As on a real one, a released message keeps its place. */
 final class OrderedQueue {
 
-    private static final Pattern RECEIPT = Pattern.compile("/receipts/(\\d+)/release");
+    private static final Pattern RECEIPT = Pattern.compile("/receipts/(\\w+)/release");
     private static final Pattern DELAY = Pattern.compile("\"delay\":\"(\\d+)ms\"");
 
     private static final class Entry {
@@ -22,7 +22,7 @@ final class OrderedQueue {
         long visibleNanos = System.nanoTime();
     }
 
-    private final List<Entry> entries = new ArrayList<>();
+    private final Map<String, Entry> entries = new LinkedHashMap<>();
 
     OrderedQueue(FakeNode node, long latencyMillis) {
         for (var operation : List.of("/receive", "/settle")) {
@@ -34,30 +34,28 @@ final class OrderedQueue {
         }
         node.on("/release", call -> {
             Waits.sleep(latencyMillis);
-            release(Integer.parseInt(find(RECEIPT, call.target())), Long.parseLong(find(DELAY, call.text())));
+            release(find(RECEIPT, call.target()), Long.parseLong(find(DELAY, call.text())));
             return Answer.json(200, Map.of());
         });
     }
 
-    /** Adds a message that was released once before, and returns its ID. */
-    synchronized int add(String schedule) {
+    /** Adds a message that was released once before. */
+    synchronized void add(String id, String schedule) {
         var entry = new Entry();
         entry.schedule = schedule;
-        entries.add(entry);
-        return entries.size() - 1;
+        entries.put(id, entry);
     }
 
     synchronized int deliveries() {
-        return entries.stream().mapToInt(entry -> entry.attempt - 1).sum();
+        return entries.values().stream().mapToInt(entry -> entry.attempt - 1).sum();
     }
 
     private synchronized List<Map<String, ?>> receive() {
-        for (int index = 0; index < entries.size(); index++) {
-            var entry = entries.get(index);
+        for (var id : entries.keySet()) {
+            var entry = entries.get(id);
             if (!entry.isInFlight && System.nanoTime() - entry.visibleNanos >= 0) {
                 entry.isInFlight = true;
                 entry.attempt++;
-                var id = String.valueOf(index);
                 var attributes = Map.of("schedule", entry.schedule);
                 return List.of(Map.of("id", id, "receipt", id, "attempt", entry.attempt, "attributes", attributes));
             }
@@ -65,7 +63,7 @@ final class OrderedQueue {
         return List.of();
     }
 
-    private synchronized void release(int id, long delayMillis) {
+    private synchronized void release(String id, long delayMillis) {
         var entry = entries.get(id);
         entry.isInFlight = false;
         entry.visibleNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(delayMillis);

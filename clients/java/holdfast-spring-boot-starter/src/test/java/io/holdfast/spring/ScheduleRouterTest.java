@@ -253,19 +253,25 @@ class ScheduleRouterTest {
     }
 
     /** The messages return to the front of the queue, and one pass takes longer than their first intervals. */
-    @Test
-    void backlogOfAStoppedListenerLeavesTimeForOtherListenersOnASlowNetwork() {
+    @ParameterizedTest
+    @CsvSource({"false, 30", "true, 15"})
+    void backlogOfAStoppedListenerLeavesTimeForOtherListenersOnASlowNetwork(boolean isOneBusy, long latencyMillis) {
         int backlog = 110;
-        var queue = new OrderedQueue(node, 30);
-        for (int number = 0; number < backlog; number++) {
-            queue.add("");
+        var queue = new OrderedQueue(node, latencyMillis);
+        if (isOneBusy) {
+            queue.add("hanging", "purge");
         }
-        var last = queue.add("refresh");
-        withStopped("plain").run(context -> {
-            await().atMost(Duration.ofMinutes(2)).until(() -> calls.contains("refresh for " + last));
-            // Two deliveries of each are expected, if the returns take half of the time.
-            assertThat(queue.deliveries()).isLessThan(4 * backlog);
-        });
+        for (int number = 0; number < backlog; number++) {
+            queue.add("m" + number, "");
+        }
+        queue.add("r", "refresh");
+        withStopped("plain")
+                .withPropertyValues("holdfast.client.listener.shutdown-timeout=1s")
+                .run(context -> {
+                    await().atMost(Duration.ofMinutes(2)).until(() -> calls.contains("refresh for r"));
+                    // Two deliveries of each are expected, if the returns take half of the time.
+                    assertThat(queue.deliveries()).isLessThan(4 * backlog);
+                });
     }
 
     @Test
