@@ -279,17 +279,17 @@ class ScheduleRouterTest {
         node.on("/receipts/m0/release", call -> {
             Waits.sleep(2_000);
             for (int number = 1; number < 5; number++) {
-                sendAttempt("m" + number, "", 1);
+                sendAttempt("m" + number, "", 2);
             }
             return null;
         });
         for (int number = 0; number < 100; number++) {
             sendAttempt("held" + number, "", 90);
         }
-        sendAttempt("m0", "", 1);
+        sendAttempt("m0", "", 2);
         withStopped("plain").run(context -> {
             eventually(() -> delaysInMillis().size() >= 5);
-            assertThat(delaysInMillis()).allMatch(millis -> millis <= 1_800);
+            assertThat(delaysInMillis()).allMatch(millis -> millis <= 1.5 * 1.2 * 1.2 * 1000);
         });
     }
 
