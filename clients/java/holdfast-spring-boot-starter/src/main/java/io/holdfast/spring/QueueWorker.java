@@ -60,6 +60,9 @@ final class QueueWorker implements Runnable {
     /** The processed messages that the next receive acknowledges. */
     private List<ReceivedMessage> done = List.of();
 
+    /** Whether the latest receive returned a message of a stopped listener. */
+    private boolean isInBacklog;
+
     private volatile boolean isStopping;
     private volatile boolean isCancelled;
 
@@ -155,7 +158,11 @@ final class QueueWorker implements Runnable {
         }
         predecessors = List.of();
         while (!isStopping) {
-            router.waiting.release(message -> router.route(endpoint, message).isPresent(), this::settle);
+            router.waiting.release(message -> router.route(endpoint, message).isPresent());
+            if (!isInBacklog) {
+                router.waiting.offer();
+            }
+            isInBacklog = false;
             var messages = receive();
             startNanos.clear();
             messages.forEach(message -> message.keepHidden(new Loss(this, message)));
@@ -168,7 +175,7 @@ final class QueueWorker implements Runnable {
             }
         }
         acknowledge(done);
-        router.waiting.release(message -> true, this::settle);
+        router.waiting.release(message -> true);
     }
 
     /** Waits until the method is below its concurrency. Returns false if its listener or this worker is stopped. */
@@ -197,7 +204,7 @@ final class QueueWorker implements Runnable {
         done = List.of();
         try {
             try {
-                var messages = queue.acknowledgeAndReceive(processed, endpoint.batch(), router.waiting.untilDue(POLL));
+                var messages = queue.acknowledgeAndReceive(processed, endpoint.batch(), receiveWait());
                 fault = null;
                 if (queue.acknowledgesInBackground()) {
                     return messages;
@@ -218,6 +225,18 @@ final class QueueWorker implements Runnable {
             acknowledge(unsettled(processed));
         }
         return List.of();
+    }
+
+    /**
+     * Before an offer, a receive only checks that the backlog has been passed. Do not end a poll when an offer becomes due:
+     * a prefetcher's poll would still be open, and take half of the offered messages back.
+     */
+    private Duration receiveWait() {
+        if (!router.waiting.isOfferDue()) {
+            return POLL;
+        }
+        // A prefetcher has no message while its request is under way.
+        return endpoint.prefetch() > 0 ? router.waiting.roundTrip().multipliedBy(2) : Duration.ZERO;
     }
 
     private static List<ReceivedMessage> unsettled(List<ReceivedMessage> messages) {
@@ -309,7 +328,8 @@ final class QueueWorker implements Runnable {
             return process(target.get(), List.of(message), this::acknowledge);
         }
         if (isStopping || router.hasListener(message)) {
-            settle(message, () -> router.waiting.add(endpoint.queue(), message, router.freeWorkers()));
+            router.waiting.add(message);
+            isInBacklog = true;
             return false;
         }
         // Not a dead letter at once, because another version of the application may have the method.

@@ -17,7 +17,7 @@ import org.springframework.util.Assert;
  */
 final class ScheduleRouter {
 
-    final WaitingMessages waiting = new WaitingMessages();
+    final WaitingMessages waiting;
 
     private final List<ListenerEndpoint> endpoints;
     private final Predicate<String> isRunning;
@@ -27,6 +27,7 @@ final class ScheduleRouter {
     ScheduleRouter(List<ListenerEndpoint> endpoints, Predicate<String> isRunning) {
         this.endpoints = endpoints;
         this.isRunning = isRunning;
+        waiting = new WaitingMessages(endpoints.get(0).queue(), this::freeWorkers);
         for (var endpoint : endpoints) {
             permits.put(endpoint.method(), new Semaphore(endpoint.concurrency(), true));
             endpoint.schedules().stream()
@@ -62,7 +63,7 @@ final class ScheduleRouter {
     }
 
     /** Returns the number of workers that run no method, and at least one. */
-    int freeWorkers() {
+    private int freeWorkers() {
         int free = endpoints.stream()
                 .filter(this::isRunning)
                 .mapToInt(endpoint -> permits(endpoint).availablePermits())

@@ -2,23 +2,25 @@ package io.holdfast.spring;
 
 import io.holdfast.client.ReceivedMessage;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The messages that the workers of a queue have received for its stopped listeners. They stay hidden, so that the workers
- * reach those behind them, and a listener that starts gets them at once. Each is released from time to time, because another
- * instance may run its listener. The rest of a larger backlog is delayed on the server.
+ * reach those behind them, and a listener that starts gets them at once. Each is offered to other instances from time to
+ * time, because one of them may run its listener. The rest of a larger backlog is delayed on the server.
  *
- * <p>A released message returns to the front of the queue. The returns are therefore spaced by a multiple of the duration of
- * a release, so that a backlog of any size, on any network, leaves the workers time for other messages.
+ * <p>A released message returns to the front of the queue. A worker therefore makes offers only once it has passed the
+ * backlog. The delayed messages return at intervals of several round trips, so that it can pass any backlog on any network.
  */
 final class WaitingMessages {
 
@@ -31,9 +33,11 @@ final class WaitingMessages {
 
     private static final double WAIT_SECONDS_MAX = Duration.ofDays(1).toSeconds();
 
-    /** A return costs a worker two calls, so the backlog takes at most half of the free workers' time. */
-    private static final int RELEASES_PER_RETURN = 4;
+    /** A return costs a worker two calls, so the delayed messages take at most half of the free workers' time. */
+    private static final int ROUND_TRIPS_PER_RETURN = 4;
 
+    private final String queue;
+    private final IntSupplier freeWorkers;
     private final Map<ReceivedMessage, Long> dueNanos = new ConcurrentHashMap<>();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
@@ -41,59 +45,92 @@ final class WaitingMessages {
     private final AtomicLong slotNanos = new AtomicLong(System.nanoTime());
 
     /** Approaches the median duration of a release in small steps, so that one stalled call has little effect. */
-    private final AtomicLong releaseNanos = new AtomicLong(Duration.ofMillis(1).toNanos());
+    private final AtomicLong roundTripNanos =
+            new AtomicLong(Duration.ofMillis(1).toNanos());
 
-    void add(String queue, ReceivedMessage message, int freeWorkers) {
-        // Only a message that has come back shows that no other instance is taking the backlog.
-        long spacing = message.attempt() > 1 ? RELEASES_PER_RETURN * releaseNanos.get() / freeWorkers : 0;
-        long waitNanos = Math.max(backoffNanos(message), reserveSlot(spacing));
-        if (dueNanos.size() < CAPACITY) {
-            dueNanos.put(message, System.nanoTime() + waitNanos);
-            return;
-        }
-        if (!hasWarned.getAndSet(true)) {
-            LOG.warn("Delaying the backlog of a stopped listener of {}; start it, or use separate queues", queue);
-        }
-        measure(() -> message.release(Duration.ofNanos(waitNanos)));
+    WaitingMessages(String queue, IntSupplier freeWorkers) {
+        this.queue = queue;
+        this.freeWorkers = freeWorkers;
+    }
+
+    /** Adds a message. If there are too many, the one that is due first is delayed on the server. */
+    void add(ReceivedMessage message) {
+        dueNanos.put(message, System.nanoTime() + backoffNanos(message));
+        removeExcess().ifPresent(excess -> delay(excess.getKey(), excess.getValue()));
+    }
+
+    /** Releases the messages that are wanted or lost. */
+    void release(Predicate<ReceivedMessage> isWanted) {
+        dueNanos.keySet().stream().filter(isWanted.or(ReceivedMessage::isLost)).forEach(this::release);
     }
 
     /**
-     * Releases the messages that are wanted or due.
-     *
-     * @param settle runs the release of a message, and handles its failure
+     * Releases the messages that are due, for other instances. Receiving them all again would occupy the workers, so while
+     * the backlog fills the capacity, a worker offers only one. If another instance takes those, the others follow.
      */
-    void release(Predicate<ReceivedMessage> isWanted, BiConsumer<ReceivedMessage, Runnable> settle) {
-        dueNanos.forEach((message, nanos) -> {
-            boolean isOver = System.nanoTime() - nanos >= 0 || message.isLost();
-            if ((isOver || isWanted.test(message)) && dueNanos.remove(message) != null) {
-                settle.accept(message, () -> measure(message::release));
-            }
-        });
+    void offer() {
+        boolean isFull = dueNanos.size() + freeWorkers.getAsInt() > CAPACITY;
+        dueNanos.entrySet().stream()
+                .filter(entry -> isDue(entry.getValue()))
+                .limit(isFull ? 1 : CAPACITY)
+                .forEach(entry -> release(entry.getKey()));
     }
 
-    /** Returns the time until the next message is due, or the given limit if that is shorter. */
-    Duration untilDue(Duration limit) {
-        long now = System.nanoTime();
-        long nanos = dueNanos.values().stream().mapToLong(due -> due - now).reduce(limit.toNanos(), Math::min);
-        return Duration.ofNanos(Math.max(nanos, 0));
+    boolean isOfferDue() {
+        return dueNanos.values().stream().anyMatch(WaitingMessages::isDue);
+    }
+
+    Duration roundTrip() {
+        return Duration.ofNanos(roundTripNanos.get());
+    }
+
+    private static boolean isDue(long nanos) {
+        return System.nanoTime() - nanos >= 0;
     }
 
     /** Without jitter, the messages would return together, and a busy instance would get only one of them. */
     private static long backoffNanos(ReceivedMessage message) {
         double seconds = Math.min(Math.pow(GROWTH, message.attempt()), WAIT_SECONDS_MAX);
-        return (long) (seconds * ThreadLocalRandom.current().nextDouble(0.5, 1.5) * 1e9);
+        return (long) (seconds * ThreadLocalRandom.current().nextDouble(0.5, 1) * 1e9);
     }
 
-    /** Returns the nanoseconds until the slot. */
-    private long reserveSlot(long spacing) {
+    private synchronized Optional<Map.Entry<ReceivedMessage, Long>> removeExcess() {
+        while (dueNanos.size() > CAPACITY) {
+            var first = Collections.min(dueNanos.entrySet(), Map.Entry.comparingByValue());
+            if (dueNanos.remove(first.getKey()) != null) {
+                return Optional.of(first);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void delay(ReceivedMessage message, long due) {
+        if (!hasWarned.getAndSet(true)) {
+            LOG.warn("Delaying the backlog of a stopped listener of {}; start it, or use separate queues", queue);
+        }
+        // Only a message that has come back shows that no other instance is taking the backlog.
+        long spacing =
+                message.attempt() > 1 ? ROUND_TRIPS_PER_RETURN * roundTripNanos.get() / freeWorkers.getAsInt() : 0;
         long now = System.nanoTime();
-        return slotNanos.updateAndGet(slot -> now + Math.max(slot - now, 0) + spacing) - now;
+        long slot = slotNanos.updateAndGet(latest -> now + Math.max(latest - now, 0) + spacing);
+        send(message, () -> message.release(Duration.ofNanos(Math.max(due - now, slot - now))));
     }
 
-    private void measure(Runnable release) {
+    private void release(ReceivedMessage message) {
+        if (dueNanos.remove(message) != null) {
+            send(message, message::release);
+        }
+    }
+
+    private void send(ReceivedMessage message, Runnable release) {
         long start = System.nanoTime();
-        release.run();
+        try {
+            release.run();
+        } catch (RuntimeException e) {
+            LOG.warn("Could not release {}, which will be redelivered after its timeout: {}", message, e.toString());
+            return;
+        }
         long sample = System.nanoTime() - start;
-        releaseNanos.updateAndGet(nanos -> Math.max(nanos * 4 / 5, Math.min(sample, nanos * 5 / 4)));
+        roundTripNanos.updateAndGet(nanos -> Math.max(nanos * 4 / 5, Math.min(sample, nanos * 5 / 4)));
     }
 }
