@@ -24,6 +24,7 @@ import io.swagger.v3.oas.models.security.SecurityRequirement;
 import io.swagger.v3.oas.models.security.SecurityScheme;
 import io.swagger.v3.oas.models.servers.Server;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -80,8 +81,17 @@ final class OpenApiCustomization implements OpenApiCustomizer {
         this.mapper = mapper;
     }
 
+    /** Operations outside the API, such as Actuator's, remain as springdoc has generated them. */
     @Override
     public void customise(OpenAPI api) {
+        var others = new LinkedHashMap<>(api.getPaths());
+        others.keySet().removeIf(path -> path.startsWith("/api/"));
+        api.getPaths().keySet().removeAll(others.keySet());
+        completeApi(api);
+        api.getPaths().putAll(others);
+    }
+
+    private void completeApi(OpenAPI api) {
         var texts = api.getPaths().values().stream()
                 .flatMap(path -> path.readOperations().stream())
                 .map(Operation::getOperationId)

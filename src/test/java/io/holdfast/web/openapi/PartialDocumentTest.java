@@ -14,10 +14,20 @@ import org.springframework.boot.SpringApplication;
 class PartialDocumentTest {
 
     @ParameterizedTest
-    @CsvSource({"/api/v1/locks, true", "/api/v1/events, true", "/api/v1/me, true", "/api/v1/unknown, false"})
+    @CsvSource({
+        "/api/v1/locks, true",
+        "/api/v1/events, true",
+        "/api/v1/me, true",
+        "/api/v1/unknown, false",
+        "/actuator, true",
+        "'', true"
+    })
     void documentHasTheSelectedPathsAndTheirSchemas(String prefix, boolean exists) {
         try (var context = SpringApplication.run(
-                EdgeApplication.class, "--server.port=0", "--springdoc.paths-to-match=" + prefix + "/**")) {
+                EdgeApplication.class,
+                "--server.port=0",
+                "--springdoc.show-actuator=true",
+                "--springdoc.paths-to-match=" + prefix + "/**")) {
             var http = new Http(context.getEnvironment().getRequiredProperty("local.server.port", Integer.class));
 
             var response = http.get("/v3/api-docs");
