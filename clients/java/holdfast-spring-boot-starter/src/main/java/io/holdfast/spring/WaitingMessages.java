@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -31,7 +32,13 @@ final class WaitingMessages {
     /** Each attempt waits longer by this factor, so that the releases do not use up the default {@code attemptsMax}. */
     private static final double GROWTH = 1.2;
 
-    private static final double WAIT_SECONDS_MAX = Duration.ofDays(1).toSeconds();
+    /** With the jitter, this stays below the longest delay that the server accepts. */
+    private static final double WAIT_SECONDS_MAX = Duration.ofDays(200).toSeconds();
+
+    /** Longer than a poll, so workers that have not checked the messages for this time are running methods. */
+    private static final long BUSY_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private static final long WATCH_NANOS = Duration.ofSeconds(1).toNanos();
 
     /** A return costs a worker two calls, so the delayed messages take at most half of the free workers' time. */
     private static final int ROUND_TRIPS_PER_RETURN = 4;
@@ -48,6 +55,9 @@ final class WaitingMessages {
     private final AtomicLong roundTripNanos =
             new AtomicLong(Duration.ofMillis(1).toNanos());
 
+    private volatile long checkedNanos;
+    private boolean isWatching;
+
     WaitingMessages(String queue, IntSupplier freeWorkers) {
         this.queue = queue;
         this.freeWorkers = freeWorkers;
@@ -55,12 +65,15 @@ final class WaitingMessages {
 
     /** Adds a message. If there are too many, the one that is due first is delayed on the server. */
     void add(ReceivedMessage message) {
-        dueNanos.put(message, System.nanoTime() + backoffNanos(message));
+        double seconds = Math.min(Math.pow(GROWTH, message.attempt()), WAIT_SECONDS_MAX);
+        dueNanos.put(message, System.nanoTime() + (long) (seconds * 1e9));
+        startWatching();
         removeExcess().ifPresent(excess -> delay(excess.getKey(), excess.getValue()));
     }
 
     /** Releases the messages that are wanted or lost. */
     void release(Predicate<ReceivedMessage> isWanted) {
+        checkedNanos = System.nanoTime();
         dueNanos.keySet().stream().filter(isWanted.or(ReceivedMessage::isLost)).forEach(this::release);
     }
 
@@ -88,10 +101,29 @@ final class WaitingMessages {
         return System.nanoTime() - nanos >= 0;
     }
 
-    /** Without jitter, the messages would return together, and a busy instance would get only one of them. */
-    private static long backoffNanos(ReceivedMessage message) {
-        double seconds = Math.min(Math.pow(GROWTH, message.attempt()), WAIT_SECONDS_MAX);
-        return (long) (seconds * ThreadLocalRandom.current().nextDouble(0.5, 1) * 1e9);
+    private synchronized void startWatching() {
+        if (!isWatching) {
+            var thread = new Thread(this::offerWhileWorkersAreBusy, queue + "-offers");
+            thread.setDaemon(true);
+            thread.start();
+            isWatching = true;
+        }
+    }
+
+    private synchronized boolean continueWatching() {
+        isWatching = !dueNanos.isEmpty();
+        return isWatching;
+    }
+
+    private void offerWhileWorkersAreBusy() {
+        while (continueWatching()) {
+            LockSupport.parkNanos(WATCH_NANOS);
+            dueNanos.forEach((message, due) -> {
+                if (isDue(checkedNanos + BUSY_NANOS) && (isDue(due) || message.isLost())) {
+                    release(message);
+                }
+            });
+        }
     }
 
     private synchronized Optional<Map.Entry<ReceivedMessage, Long>> removeExcess() {
@@ -113,7 +145,9 @@ final class WaitingMessages {
                 message.attempt() > 1 ? ROUND_TRIPS_PER_RETURN * roundTripNanos.get() / freeWorkers.getAsInt() : 0;
         long now = System.nanoTime();
         long slot = slotNanos.updateAndGet(latest -> now + Math.max(latest - now, 0) + spacing);
-        send(message, () -> message.release(Duration.ofNanos(Math.max(due - now, slot - now))));
+        // Without jitter, the messages would return together, and a busy instance would get only one of them.
+        long remaining = (long) ((due - now) * ThreadLocalRandom.current().nextDouble(1, 1.5));
+        send(message, () -> message.release(Duration.ofNanos(Math.max(remaining, slot - now))));
     }
 
     private void release(ReceivedMessage message) {

@@ -233,7 +233,7 @@ class ScheduleRouterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"30, 118000, 237377", "90, 43000000, 86400000"})
+    @CsvSource({"30, 237000, 356065", "80, 2160000000, 3240400000"})
     void largerBacklogOfAStoppedListenerIsDelayedOnTheServer(int attempt, long millisMin, long millisMax) {
         for (int number = 0; number < 100; number++) {
             sendAttempt("held" + number, "", 90);
@@ -289,7 +289,7 @@ class ScheduleRouterTest {
         sendAttempt("m0", "", 2);
         withStopped("plain").run(context -> {
             eventually(() -> delaysInMillis().size() >= 5);
-            assertThat(delaysInMillis()).allMatch(millis -> millis <= 1.2 * 1.2 * 1000);
+            assertThat(delaysInMillis()).allMatch(millis -> millis <= 1.5 * 1.2 * 1.2 * 1000);
         });
     }
 

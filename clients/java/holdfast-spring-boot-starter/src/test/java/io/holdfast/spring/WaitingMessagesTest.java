@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,7 +27,9 @@ class WaitingMessagesTest {
     static class Jobs {
         @QueueListener("jobs")
         @QueueSchedule(name = "refresh", every = "1s")
-        void refresh() {}
+        void refresh() throws InterruptedException {
+            Thread.sleep(Long.MAX_VALUE);
+        }
 
         @QueueListener(value = "jobs", id = "stopped")
         void work(String message) {}
@@ -38,7 +41,8 @@ class WaitingMessagesTest {
     private final AtomicInteger receives = new AtomicInteger();
     private final ApplicationContextRunner application = Applications.connectedTo(node.address())
             .withBean(Jobs.class)
-            .withPropertyValues("holdfast.client.listeners.stopped.auto-startup=false");
+            .withPropertyValues("holdfast.client.listeners.stopped.auto-startup=false")
+            .withPropertyValues("holdfast.client.listener.shutdown-timeout=1s");
 
     WaitingMessagesTest() throws IOException {}
 
@@ -87,6 +91,35 @@ class WaitingMessagesTest {
         var first = node.calls("/release").get(0);
         assertThat(first.target()).contains("/receipts/m7/");
         assertThat(first.text()).contains("delay");
+    }
+
+    @Test
+    void messagesAreOfferedWhileAllWorkersRunLongMethods() {
+        var job = Map.of("id", "job", "receipt", "job", "attributes", Map.of("schedule", "refresh"));
+        node.on("/receive", call -> {
+            int number = receives.incrementAndGet();
+            return number > 100 ? Answer.json(200, Map.of("messages", List.of(job))) : message(number, 2);
+        });
+        application.run(context -> eventually(() -> node.calls("/release").size() == 100));
+        assertThat(receives).hasValue(101);
+    }
+
+    /** Shorter intervals would use up a low {@code attemptsMax} sooner than release 0.1.0-M7 did. */
+    @Test
+    void noMessageIsOfferedBeforeItsWholeInterval() {
+        var firstReceiveNanos = new AtomicLong();
+        var firstReleaseNanos = new AtomicLong();
+        node.on("/receive", call -> {
+            firstReceiveNanos.compareAndSet(0, System.nanoTime());
+            int number = receives.incrementAndGet();
+            return number > 20 ? nothingAfter(20) : message(number, 5);
+        });
+        node.on("/release", call -> {
+            firstReleaseNanos.compareAndSet(0, System.nanoTime());
+            return null;
+        });
+        application.run(context -> eventually(() -> firstReleaseNanos.get() != 0));
+        assertThat((firstReleaseNanos.get() - firstReceiveNanos.get()) / 1e9).isGreaterThan(Math.pow(1.2, 5));
     }
 
     private static Answer message(int number, int attempt) {
