@@ -159,7 +159,7 @@ final class QueueWorker implements Runnable {
         predecessors = List.of();
         while (!isStopping) {
             router.waiting.release(message -> router.route(endpoint, message).isPresent());
-            if (!isInBacklog) {
+            if (!isInBacklog && router.waiting.isOfferDue()) {
                 router.waiting.offer();
             }
             isInBacklog = false;

@@ -2,11 +2,13 @@ package io.holdfast.spring;
 
 import static io.holdfast.client.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.holdfast.client.FakeNode;
 import io.holdfast.client.FakeNode.Answer;
 import io.holdfast.client.Waits;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -120,6 +122,19 @@ class WaitingMessagesTest {
         });
         application.run(context -> eventually(() -> firstReleaseNanos.get() != 0));
         assertThat((firstReleaseNanos.get() - firstReceiveNanos.get()) / 1e9).isGreaterThan(Math.pow(1.2, 5));
+    }
+
+    /** The start of another listener holds the registry's monitor, possibly while it waits for the cluster. */
+    @Test
+    void workerWithoutWaitingMessagesDoesNotWaitForTheRegistry() {
+        node.on("/receive", call -> nothingAfter(20));
+        application.run(context -> {
+            synchronized (context.getBean(QueueListenerRegistry.class)) {
+                int before = node.calls("/receive").size();
+                await().atMost(Duration.ofSeconds(30))
+                        .until(() -> node.calls("/receive").size() > before + 2);
+            }
+        });
     }
 
     private static Answer message(int number, int attempt) {
