@@ -2,7 +2,6 @@ package io.holdfast.spring;
 
 import io.holdfast.client.ReceivedMessage;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -128,9 +127,9 @@ final class WaitingMessages {
 
     private synchronized Optional<Map.Entry<ReceivedMessage, Long>> removeExcess() {
         while (dueNanos.size() > CAPACITY) {
-            var first = Collections.min(dueNanos.entrySet(), Map.Entry.comparingByValue());
-            if (dueNanos.remove(first.getKey()) != null) {
-                return Optional.of(first);
+            var first = dueNanos.entrySet().stream().min(Map.Entry.comparingByValue());
+            if (first.isPresent() && dueNanos.remove(first.get().getKey()) != null) {
+                return first;
             }
         }
         return Optional.empty();
