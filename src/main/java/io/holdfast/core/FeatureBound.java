@@ -4,7 +4,7 @@ package io.holdfast.core;
  * A record with values that earlier versions cannot read: a node of such a version would halt at a log entry that
  * contains one. Such entries wait until every node of the cluster can read them.
  *
- * <p>The levels up to 9 are released, so their rules must not change. A new rule needs a higher level.
+ * <p>The levels up to 10 are released, so their rules must not change. A new rule needs a higher level.
  */
 public interface FeatureBound {
 
