@@ -3,7 +3,6 @@ package io.holdfast;
 import io.holdfast.cluster.NameCache;
 import io.holdfast.startup.DisposableNode;
 import io.holdfast.startup.JarCommands;
-import io.holdfast.startup.LogFileCheck;
 import io.holdfast.startup.MachineCheck;
 import io.holdfast.startup.NestedJar;
 import io.holdfast.startup.StartFailure;
@@ -49,7 +48,7 @@ public class HoldfastApplication {
         NameCache.configure();
         try {
             var application = new SpringApplication(HoldfastApplication.class);
-            application.addListeners(new LogFileCheck(System.err), new MachineCheck());
+            application.addListeners(new MachineCheck());
             DisposableNode.configure(application, System.out, System.err);
             StartupCompilation.limitDuring(() -> application.run(args));
         } catch (RuntimeException e) {

@@ -26,6 +26,7 @@ class MachineCheckIT {
     @TempDir
     private Path work;
 
+    /** Each start also opens a log file whose name Spring Boot can resolve only once it has prepared the logging. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             server.port=TAKEN                                     |  1 | set server.port to another one
@@ -56,6 +57,7 @@ class MachineCheckIT {
             command.addAll(List.of(
                     "-Djava.io.tmpdir=" + temporary,
                     "-Dserver.port=" + http,
+                    "-Dlogging.file.name=node-${PID}.log",
                     "-Dholdfast.cluster.members=n1/127.0.0.1:" + Ports.free() + "/http://127.0.0.1:" + http,
                     "-D" + setting.replace("TAKEN", "" + taken.getLocalPort()).replace("HTTP", http),
                     "-jar",
@@ -78,6 +80,7 @@ class MachineCheckIT {
                     .asString()
                     .contains(message);
             assertThat(process.exitValue()).isEqualTo(exitCode);
+            assertThat(work.resolve("node-" + process.pid() + ".log")).exists();
             assertThat(work.resolve("data")).doesNotExist();
             assertThat(temporary).isDirectoryNotContaining("glob:**/holdfast-native*");
         }
