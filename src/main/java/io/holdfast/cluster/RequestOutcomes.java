@@ -7,8 +7,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Records which kinds of requests this node serves, so that it can compare itself with the other nodes. A kind is a route,
- * or a service that requests depend on. Its name must be short, and equal on all nodes. Thread-safe.
+ * Records which kinds of requests this node serves, so that it can compare itself with the other nodes. A kind is a service
+ * that requests depend on, never a route: nodes do not get the same requests. Its name must be short, and equal
+ * on all nodes. Thread-safe.
  */
 public final class RequestOutcomes {
 

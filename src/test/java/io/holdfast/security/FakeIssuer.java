@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A token issuer on loopback that serves its discovery document and its signing keys while it runs. */
-final class FakeIssuer {
+public final class FakeIssuer {
 
     private static final String METADATA = "/.well-known/openid-configuration";
 
@@ -35,16 +35,16 @@ final class FakeIssuer {
     private HttpServer server;
     private volatile String keysPath = "/keys";
 
-    String uri() {
+    public String uri() {
         return "http://127.0.0.1:" + port;
     }
 
     /** The number of requests for its keys. */
-    int requests() {
+    public int requests() {
         return requests.get();
     }
 
-    synchronized void start() {
+    public synchronized void start() {
         try {
             server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
         } catch (IOException e) {
@@ -81,7 +81,7 @@ final class FakeIssuer {
         server.createContext(path, exchange -> answer(exchange, json.formatted(issuer, uri() + keysPath)));
     }
 
-    synchronized void stop() {
+    public synchronized void stop() {
         server.stop(0);
     }
 
@@ -98,7 +98,7 @@ final class FakeIssuer {
     }
 
     /** Adds a key and signs with it from now on. */
-    synchronized RSAKey newKey(String id) {
+    public synchronized RSAKey newKey(String id) {
         var key = key(id);
         keys.add(key);
         return key;
@@ -109,7 +109,7 @@ final class FakeIssuer {
     }
 
     /** A key that the issuer does not publish. */
-    static RSAKey key(String id) {
+    public static RSAKey key(String id) {
         try {
             return new RSAKeyGenerator(2_048).keyID(id).generate();
         } catch (JOSEException e) {
@@ -117,7 +117,7 @@ final class FakeIssuer {
         }
     }
 
-    String token(RSAKey key, String role) {
+    public String token(RSAKey key, String role) {
         return token(key, claims(role).build());
     }
 

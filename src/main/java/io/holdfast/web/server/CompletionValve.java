@@ -8,45 +8,41 @@ import org.apache.catalina.AccessLog;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ValveBase;
-import org.springframework.http.HttpStatus;
-import org.springframework.web.servlet.HandlerMapping;
 
 /**
- * Records the outcomes of clients' requests. It is the last access log, and thus the last code that a request runs: one that
- * does not get there blocks its connection, although its response was sent.
+ * Records whether clients' requests get through the access logs, between two of these valves. One that does not blocks its
+ * connection, although its response was sent. Nothing before the logs counts, because a caller can delay it or make it fail.
  */
 final class CompletionValve extends ValveBase implements AccessLog {
 
-    private static final String ANY_REQUEST = "completion";
+    private static final String KIND = "completion";
 
-    private final RequestOutcomes outcomes;
+    private final Runnable recording;
 
-    CompletionValve(RequestOutcomes outcomes) {
+    private CompletionValve(Runnable recording) {
         super(true);
-        this.outcomes = outcomes;
+        this.recording = recording;
+    }
+
+    /** Its failure holds only until a request completes, because a success outweighs the failures of its kind. */
+    static CompletionValve first(RequestOutcomes outcomes) {
+        return new CompletionValve(
+                () -> outcomes.failed(KIND, "they hang after their response, as they do if the access log blocks"));
+    }
+
+    static CompletionValve last(RequestOutcomes outcomes) {
+        return new CompletionValve(() -> outcomes.served(KIND));
     }
 
     @Override
     public void invoke(Request request, Response response) throws IOException, ServletException {
         getNext().invoke(request, response);
-        if (!ProbeValve.isProbe(request)) {
-            // Holds only until a request completes, because a success outweighs the failures of its kind.
-            outcomes.failed(ANY_REQUEST, "they hang after their response, as they do if the access log blocks");
-        }
     }
 
     @Override
     public void log(Request request, Response response, long nanos) {
-        if (ProbeValve.isProbe(request)) {
-            return;
-        }
-        outcomes.served(ANY_REQUEST);
-        if (request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE) instanceof String route) {
-            if (response.getStatus() == HttpStatus.INTERNAL_SERVER_ERROR.value()) {
-                outcomes.failed(route, "those for " + route + " get the status 500");
-            } else if (response.getStatus() < HttpStatus.BAD_REQUEST.value()) {
-                outcomes.served(route);
-            }
+        if (!ProbeValve.isProbe(request)) {
+            recording.run();
         }
     }
 

@@ -31,9 +31,11 @@ class TomcatConfiguration {
         @Override
         public void customize(TomcatServletWebServerFactory factory) {
             factory.setProtocol(HttpProtocol.class.getName());
-            factory.setEngineValves(Stream.concat(Stream.of(new ProxyHeaders()), factory.getEngineValves().stream())
+            factory.setEngineValves(Stream.concat(
+                            Stream.of(new ProxyHeaders(), CompletionValve.first(outcomes)),
+                            factory.getEngineValves().stream())
                     .toList());
-            factory.addEngineValves(new CompletionValve(outcomes));
+            factory.addEngineValves(CompletionValve.last(outcomes));
             factory.addContextCustomizers(this::report);
             factory.addConnectorCustomizers(ProblemReports::passSlashes, ProblemReports::allowLongPolls);
         }
