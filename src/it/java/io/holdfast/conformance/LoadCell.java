@@ -43,6 +43,8 @@ record LoadCell(Ending ending, Meanwhile meanwhile) {
         DELETE,
         PURGE,
         CLEAR,
+        /** Purges and deletes overtake several loads in a row. */
+        INVALIDATIONS,
         LEADER_CHANGE;
 
         boolean changesTheValue() {
@@ -61,6 +63,7 @@ record LoadCell(Ending ending, Meanwhile meanwhile) {
         Predicate<LoadCell> isSteady = cell -> cell.meanwhile != Meanwhile.LEADER_CHANGE;
         return Stream.of(
                         new LoadCell(Ending.NOTHING, Meanwhile.PURGE),
+                        new LoadCell(Ending.VALUE, Meanwhile.INVALIDATIONS),
                         new LoadCell(Ending.NESTED, Meanwhile.NOTHING),
                         new LoadCell(Ending.EXCEPTION, Meanwhile.NOTHING),
                         new LoadCell(Ending.STALE, Meanwhile.NOTHING),

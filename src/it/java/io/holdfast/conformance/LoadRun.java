@@ -39,6 +39,14 @@ final class LoadRun {
     private static final Duration PAUSE = Duration.ofMillis(400);
 
     private static final int CALLERS = 20;
+
+    /** The column {@link Meanwhile#INVALIDATIONS}. It begins with a purge, which the leader cannot match with a lease. */
+    private static final List<Meanwhile> INVALIDATIONS =
+            List.of(Meanwhile.PURGE, Meanwhile.PURGE, Meanwhile.DELETE, Meanwhile.DELETE, Meanwhile.CLEAR);
+
+    /** After this many failed loads, all callers may load at once. */
+    private static final int FAILURES_MAX = 2;
+
     private static final String KEY = "k";
     private static final String ABSENT = "absent";
 
@@ -58,6 +66,10 @@ final class LoadRun {
         /** The running loader. */
         @Nullable
         JsonNode task;
+
+        /** What the database held when its loader began. */
+        @Nullable
+        String read;
 
         /** What its own loader has produced. */
         @Nullable
@@ -90,7 +102,10 @@ final class LoadRun {
     private final String name = "load" + UUID.randomUUID().toString().substring(0, 8);
     private final List<Caller> callers = new ArrayList<>();
     private String current;
+    private int invalidations;
     private int loads;
+    private int failedLoads;
+    private int loadsBeforeFailures;
     private int concurrentLoadsMax;
     private Duration longestDelay = Duration.ZERO;
 
@@ -109,7 +124,6 @@ final class LoadRun {
      */
     void run(AdapterProcess firstProcess, Check changeLeader) throws Exception {
         prepare();
-        var before = current;
         var first = beginFirstLoad(firstProcess);
         if (ending != Ending.UNREACHABLE) {
             callUpTo(CALLERS / 2, clients.processes());
@@ -117,17 +131,16 @@ final class LoadRun {
         if (ending == Ending.STALE) {
             awaitPromptly("the stale value during the load", Duration.ZERO, () -> waiting() == 0);
         }
-        interfere(changeLeader);
+        interfere(meanwhile == Meanwhile.INVALIDATIONS ? INVALIDATIONS.getFirst() : meanwhile, changeLeader);
         if (ending == Ending.UNREACHABLE) {
-            loadDuringOutage(first, before);
+            loadDuringOutage(first);
         } else {
             callUpTo(CALLERS, clients.processes());
-            loadInRounds(first, before);
+            loadInRounds(first);
         }
         callers.forEach(this::checkResult);
-        if (ending.succeedsAtOnce() || ending.failsOnce()) {
-            assertThat(loads).as("loads").isLessThanOrEqualTo(loadsMax());
-        }
+        assertThat(loads).as("loads").isLessThanOrEqualTo(callers.size());
+        assertThat(loadsBeforeFailures).as("loads before two have failed").isLessThanOrEqualTo(loadsMax());
         new SpeedBound(
                         "the longest delay in " + clients.adapter().name() + " " + new LoadCell(ending, meanwhile),
                         PROMPTLY)
@@ -158,13 +171,13 @@ final class LoadRun {
         }
     }
 
-    private void interfere(Check changeLeader) throws Exception {
-        if (meanwhile.changesTheValue()) {
-            current = meanwhile == Meanwhile.WRITE ? "written" : "loaded-after";
+    private void interfere(Meanwhile event, Check changeLeader) throws Exception {
+        if (event.changesTheValue()) {
+            current = event == Meanwhile.WRITE ? "written" : "loaded-after-" + ++invalidations;
             callers.forEach(caller -> caller.acceptable.add(current));
         }
-        switch (meanwhile) {
-            case NOTHING -> {}
+        switch (event) {
+            case NOTHING, INVALIDATIONS -> {}
             case WRITE -> write(current);
             case DELETE -> cluster.require("DELETE", "caches/" + name + "/entries/" + KEY, Map.of());
             case PURGE -> cluster.require("POST", "caches/" + name + "/purge", Map.of("tags", TAGS));
@@ -173,13 +186,15 @@ final class LoadRun {
         }
     }
 
-    private void loadInRounds(Caller first, String before) throws Exception {
-        if (meanwhile == Meanwhile.DELETE) {
+    private void loadInRounds(Caller first) throws Exception {
+        var expiry = ending == Ending.KILLED ? LEASE : Duration.ZERO;
+        if (meanwhile == Meanwhile.INVALIDATIONS) {
+            invalidateFurtherLoads(first, expiry);
+        } else if (meanwhile == Meanwhile.DELETE) {
             awaitPromptly("a load after the delete", Duration.ZERO, () -> loads > 1);
         } else if (meanwhile == Meanwhile.LEADER_CHANGE && ending != Ending.STALE) {
             awaitPromptly("a load at the new leader", LEASE, () -> loads > 1);
         }
-        var expiry = ending == Ending.KILLED ? LEASE : Duration.ZERO;
         for (int round = 1; callers.stream().anyMatch(caller -> caller.result == null); round++) {
             if (round == waitsMax() + 1) {
                 // On a busy machine, some callers miss the time in which all get a lease.
@@ -190,39 +205,61 @@ final class LoadRun {
                         () -> waiting() == 0
                                 || (concurrentLoadsMax > 2 && Instant.now().isAfter(late)));
             }
-            finishRunningLoads(first, before);
-            awaitPromptly(
-                    "the next load or the results",
-                    expiry,
-                    () -> waiting() == 0 || !loading().isEmpty());
-            pause();
+            finishRunningLoads(first);
+            awaitNextLoad(expiry);
         }
     }
 
-    /** Overlapping loads count as one. If the time of the second lease is unknown, they may fall into two rounds. */
+    /** Ends each outdated load, and invalidates the next one while it runs. */
+    private void invalidateFurtherLoads(Caller first, Duration expiry) throws Exception {
+        for (var event : INVALIDATIONS.subList(1, INVALIDATIONS.size())) {
+            finishLoads(
+                    loading().stream()
+                            .filter(caller -> !current.equals(caller.read))
+                            .toList(),
+                    first);
+            awaitNextLoad(expiry);
+            interfere(event, () -> {});
+        }
+    }
+
+    private void awaitNextLoad(Duration expiry) throws InterruptedException {
+        awaitPromptly(
+                "the next load or the results",
+                expiry,
+                () -> waiting() == 0 || !loading().isEmpty());
+        pause();
+    }
+
+    /** Callers wait for the failed loads, and for one more if a load has been invalidated or the entry is stale. */
     private int waitsMax() {
-        boolean mayOverlap =
-                meanwhile == Meanwhile.CLEAR || meanwhile == Meanwhile.LEADER_CHANGE || ending == Ending.STALE;
-        return mayOverlap ? 3 : 2;
+        boolean hasExtraRound = switch (meanwhile) {
+            case NOTHING, WRITE, DELETE -> ending == Ending.STALE;
+            case PURGE -> ending == Ending.STALE || ending == Ending.REFUSED;
+            case CLEAR, INVALIDATIONS, LEADER_CHANGE -> true;
+        };
+        return hasExtraRound ? FAILURES_MAX + 1 : FAILURES_MAX;
     }
 
     /** A new leader may pass its role on to the preferred node, which makes the second lease void too. */
     private int loadsMax() {
         return switch (meanwhile) {
-            case NOTHING -> ending.failsOnce() ? 2 : 1;
+            case NOTHING -> ending.succeedsAtOnce() ? 1 : FAILURES_MAX;
             case WRITE -> 1;
             case DELETE, PURGE, CLEAR -> 2;
+            case INVALIDATIONS -> INVALIDATIONS.size() + 1;
             case LEADER_CHANGE -> 3;
         };
     }
 
-    private void loadDuringOutage(Caller first, String before) throws Exception {
+    private void loadDuringOutage(Caller first) throws Exception {
         var step = Map.of("proxy", "respond", "match", " caches/" + name, "status", 503, "code", "no-leader");
         var outage = new ProxyFault(JsonPatterns.object(step));
         proxies.add(outage);
+        failedLoads = FAILURES_MAX; // without the cluster, every caller loads
         callUpTo(CALLERS, List.of(first.process));
         awaitPromptly("the timeout", CACHE_TIMEOUT, () -> waiting() == 0);
-        finishRunningLoads(first, before);
+        finishRunningLoads(first);
         callAndLoad(first.process, Duration.ZERO);
         outage.heal();
         long end = System.nanoTime() + AdapterProcess.TIMEOUT.toNanos();
@@ -238,7 +275,7 @@ final class LoadRun {
     private Caller callAndLoad(AdapterProcess process, Duration expected) throws Exception {
         var caller = call(process);
         awaitPromptly("a single call", expected, () -> !caller.isWaiting());
-        finishRunningLoads(null, current);
+        finishRunningLoads(null);
         return caller;
     }
 
@@ -246,10 +283,13 @@ final class LoadRun {
         return caller.own == null && current.equals(caller.result);
     }
 
-    private void finishRunningLoads(@Nullable Caller first, String before) throws Exception {
-        var running = loading();
+    private void finishRunningLoads(@Nullable Caller first) throws Exception {
+        finishLoads(loading(), first);
+    }
+
+    private void finishLoads(List<Caller> running, @Nullable Caller first) throws Exception {
         for (var caller : running) {
-            finish(caller, caller.equals(first), caller.equals(first) ? before : current);
+            finish(caller, ending.failsOnce() && !caller.equals(first) ? Ending.VALUE : ending);
         }
         awaitPromptly(
                 "the results of the loaders",
@@ -257,10 +297,12 @@ final class LoadRun {
                 () -> running.stream().allMatch(it -> it.result != null));
     }
 
-    private void finish(Caller caller, boolean isFirst, String value) throws Exception {
+    private void finish(Caller caller, Ending outcome) throws Exception {
+        var value = caller.read;
+        failedLoads += outcome.succeedsAtOnce() ? 0 : 1;
         var call = new HashMap<String, Object>(Map.of("task", caller.task));
         caller.task = null;
-        switch (ending.failsOnce() && !isFirst ? Ending.VALUE : ending) {
+        switch (outcome) {
             case KILLED -> {
                 caller.own = caller.result = "killed";
                 caller.process.close();
@@ -363,7 +405,9 @@ final class LoadRun {
                 var loading = JsonPatterns.JSON.createObjectNode().put("of", caller.id);
                 caller.process.poll(loading, Duration.ZERO).ifPresent(event -> {
                     caller.task = event.get("task");
+                    caller.read = current;
                     loads++;
+                    loadsBeforeFailures += failedLoads < FAILURES_MAX ? 1 : 0;
                 });
                 var ended = JsonPatterns.JSON.createObjectNode().put("id", caller.id);
                 caller.process.poll(ended, Duration.ZERO).ifPresent(line -> caller.result = resultOf(line));

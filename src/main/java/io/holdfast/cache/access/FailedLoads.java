@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tracks the keys whose loads store nothing, so that their callers do not all load one after another. After one such load,
- * the next lease is exclusive as usual, which avoids a stampede. After a second in a row, all callers get a lease.
+ * Tracks the keys whose loads fail, so that their callers do not all load one after another. After one such load, the next
+ * lease is exclusive as usual, which avoids a stampede. After a second in a row, all callers get a lease. A load has also
+ * failed if the cache has no room for its value, but not if an invalidation has overtaken it.
  */
 final class FailedLoads {
 
@@ -31,7 +32,7 @@ final class FailedLoads {
 
     private final Map<CacheKey, Failure> failures = new ConcurrentHashMap<>();
 
-    /** Records that the load under the lease with this number has stored nothing. */
+    /** Records that the load under the lease with this number has failed. */
     void record(CacheKey key, long lease, long latestLease, long now) {
         if (failures.size() >= KEYS_MAX) {
             failures.clear();

@@ -128,17 +128,27 @@ public final class FillLeases implements LeaderResponder, UsageSource {
     }
 
     /**
+     * Returns a command that ends a void lease, whose load has not failed. The sign of the number marks it, so a leader
+     * of an earlier release sees an unknown lease, and no feature level is needed.
+     */
+    public static ReturnFill returnVoid(CacheKey key, FillLease lease) {
+        return new ReturnFill(key, new FillLease(lease.term(), -lease.number(), lease.basis()));
+    }
+
+    /**
      * Ends the lease. Even if it is unknown, as after a change of leader, the command goes through the log, which wakes
      * the clients that still wait for it. If the command is lost, it can be retried.
      */
-    private @Nullable CacheResult release(LeaderContext leaderContext, CacheKey key, FillLease lease, Request request) {
-        long term = leaderContext.term();
-        var issued = find(key, lease, term);
+    private @Nullable CacheResult release(LeaderContext leaderContext, CacheKey key, FillLease sent, Request request) {
+        var lease = new FillLease(sent.term(), Math.abs(sent.number()), sent.basis());
+        var issued = find(key, lease, leaderContext.term());
         if (issued != null && !issued.isOf(principal(request))) {
             return refuse(Reason.FILL_FOREIGN);
         }
         long now = nanos.getAsLong();
-        failedLoads.record(key, lease.term() == term ? lease.number() : 0, numbers.get(), now);
+        if (issued != null && issued.state() != State.RETURNED && sent.number() > 0) {
+            failedLoads.record(key, lease.number(), numbers.get(), now);
+        }
         given.computeIfPresent(
                 key,
                 (_, last) ->

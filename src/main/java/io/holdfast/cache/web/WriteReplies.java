@@ -15,6 +15,7 @@ import io.holdfast.cache.CacheResult.Reason;
 import io.holdfast.cache.CacheResult.Refused;
 import io.holdfast.cache.CacheResult.Written;
 import io.holdfast.cache.FillLease;
+import io.holdfast.cache.access.FillLeases;
 import io.holdfast.cache.service.CacheProblems;
 import io.holdfast.cache.service.EntryWriter;
 import io.holdfast.cache.web.CacheResponses.CountView;
@@ -45,7 +46,7 @@ final class WriteReplies {
         mutation.check();
         var result = writer.change(key, "", new Write(key, newEntry, condition, fill), mutation);
         if (fill != null && result instanceof Refused refused && refused.reason() == Reason.FILL_VOID) {
-            returnVoidLease(new ReturnFill(key, fill), mutation);
+            returnVoidLease(FillLeases.returnVoid(key, fill), mutation);
         }
         return written(key, result, mutation);
     }

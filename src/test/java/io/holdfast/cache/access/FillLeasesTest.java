@@ -226,13 +226,12 @@ class FillLeasesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"returned", "expired", "refused", "of an earlier term"})
+    @ValueSource(strings = {"returned", "expired", "refused"})
     void secondUnusedLeaseInARowAdmitsAllCallersForFiveSeconds(String first) {
         var lease = granted();
         switch (first) {
             case "expired" -> nanos += 10 * SECONDS;
             case "refused" -> assertThat(fill(lease)).isNull();
-            case "of an earlier term" -> term++;
             default -> {}
         }
         if (!first.equals("expired")) {
@@ -263,7 +262,7 @@ class FillLeasesTest {
         switch (between) {
             case "success" -> fill(granted());
             case "pause" -> nanos += 5 * SECONDS;
-            case "many other keys" -> returnOthers(FailedLoads.KEYS_MAX, first);
+            case "many other keys" -> returnOthers(FailedLoads.KEYS_MAX);
             default -> {}
         }
         apply(new Delete(ALICE, CacheCommand.ANY_VERSION));
@@ -277,11 +276,23 @@ class FillLeasesTest {
         assertThat(ask()).isInstanceOf(FillPending.class);
     }
 
-    private void returnOthers(int count, FillLease lease) {
+    private void returnOthers(int count) {
         for (int i = 0; i < count; i++) {
-            var returned = new ReturnFill(new CacheKey(ALICE.cache(), "key" + i), lease);
-            desk.answer(leaderContext, new Request(null, 0, null, returned));
+            var key = new CacheKey(ALICE.cache(), "key" + i);
+            var granted = (FillGranted)
+                    desk.answer(leaderContext, new Request(null, 0, null, new GrantFill(key, "", 0, 10_000)));
+            desk.answer(leaderContext, new Request(null, 0, null, new ReturnFill(key, granted.lease())));
         }
+    }
+
+    @Test
+    void unknownLeasesAreNoFailures() {
+        var lease = granted();
+        for (int i = 1; i <= 3; i++) {
+            giveBack("", new FillLease(term, lease.number() + i, lease.basis()));
+        }
+
+        assertThat(ask()).isInstanceOf(FillPending.class);
     }
 
     @Test
