@@ -117,24 +117,27 @@ public final class BufferedRequestReader {
         if (announced == 0) {
             return new byte[0];
         }
-        byte[] body = read(request.getInputStream(), announced > 0 ? (int) announced : bodyMax + 1, share);
+        byte[] body = read(request.getInputStream(), announced > 0 ? (int) announced : bodyMax + 1, announced, share);
         if (body.length > bodyMax) {
             throw tooLarge(bodyMax);
         }
         return body;
     }
 
-    /** Reserves memory as the bytes arrive, so that a declared but unsent body cannot starve other requests. */
-    private static byte[] read(InputStream from, int most, LoadLimit.Share share) throws IOException {
+    /**
+     * Reserves memory as the bytes arrive, so that a declared but unsent body cannot starve other requests. A body of
+     * unknown length counts as large from its second piece on.
+     */
+    private static byte[] read(InputStream from, int most, long announced, LoadLimit.Share share) throws IOException {
         if (most <= PIECE_BYTES) {
-            share.take(most);
+            share.take(most, false);
             return from.readNBytes(most);
         }
         var body = new ByteArrayOutputStream();
         int missing;
         do {
             int wanted = Math.min(PIECE_BYTES, most - body.size());
-            share.take(wanted);
+            share.take(wanted, announced > 0 || body.size() > 0);
             var piece = from.readNBytes(wanted);
             body.write(piece);
             missing = wanted - piece.length;

@@ -25,7 +25,8 @@ public final class LoadLimit implements UsageSource {
 
     /**
      * The fraction of the requests, 1/10, that subscriptions cannot take, so that locks can still be acquired. Acquisitions
-     * that may wait can take half of it, so that keepalives and releases are still served.
+     * that may wait can take half of it, so that keepalives and releases are still served. Large bodies cannot take
+     * the same fraction of the bytes.
      */
     private static final int PART_RESERVED = 10;
 
@@ -33,6 +34,7 @@ public final class LoadLimit implements UsageSource {
     private final int subscriptionsMax;
     private final int acquisitionsMax;
     private final long bodyBytesMax;
+    private final long largeBodyBytesMax;
     private final AtomicInteger requests = new AtomicInteger();
     private final AtomicLong bodyBytes = new AtomicLong();
 
@@ -41,6 +43,7 @@ public final class LoadLimit implements UsageSource {
         this.subscriptionsMax = Math.max(1, requestsMax - Math.ceilDiv(requestsMax, PART_RESERVED));
         this.acquisitionsMax = subscriptionsMax + (requestsMax - subscriptionsMax) / 2;
         this.bodyBytesMax = bodyBytesMax;
+        this.largeBodyBytesMax = bodyBytesMax - bodyBytesMax / PART_RESERVED;
     }
 
     /**
@@ -100,7 +103,8 @@ public final class LoadLimit implements UsageSource {
         int used = requests();
         // From that number on, subscriptions are rejected, so the limit is reached for them.
         report.add(Limit.REQUESTS, used, used >= subscriptionsMax ? used : requestsMax);
-        report.add(Limit.REQUEST_BODIES, bodyBytes(), bodyBytesMax);
+        long bytes = bodyBytes();
+        report.add(Limit.REQUEST_BODIES, bytes, Math.max(bytes, largeBodyBytesMax));
     }
 
     /** The rejection of a request that exceeds a limit. */
@@ -120,9 +124,9 @@ public final class LoadLimit implements UsageSource {
 
         private Share() {}
 
-        /** @throws ProblemException if the additional bytes would exceed the limit */
-        public void take(int bytes) {
-            if (bodyBytes.addAndGet(bytes) > bodyBytesMax) {
+        /** @throws ProblemException if the additional bytes would exceed the limit for a body of this kind */
+        public void take(int bytes, boolean isLarge) {
+            if (bodyBytes.addAndGet(bytes) > (isLarge ? largeBodyBytesMax : bodyBytesMax)) {
                 bodyBytes.addAndGet(-bytes);
                 throw full();
             }

@@ -3,6 +3,8 @@ package io.holdfast.web.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.ArgumentMatchers.longThat;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
@@ -125,16 +127,47 @@ class LoadLimitTest {
         var loadLimit = LoadLimit.of(8 * MEGABYTE, 0);
         try (var first = loadLimit.share();
                 var second = loadLimit.share()) {
-            first.take((int) MEGABYTE - 10);
-            second.take(10);
+            first.take((int) MEGABYTE - 10, false);
+            second.take(10, false);
 
-            assertThatThrownBy(() -> second.take(1))
+            assertThatThrownBy(() -> second.take(1, false))
                     .isInstanceOfSatisfying(
                             ProblemException.class,
                             e -> assertThat(e.problem().type()).isEqualTo(ProblemType.OVERLOADED));
             assertThat(loadLimit.bodyBytes()).isEqualTo(MEGABYTE);
         }
         assertThat(loadLimit.bodyBytes()).isZero();
+    }
+
+    /** A length of -1 stands for a chunked body. */
+    @ParameterizedTest
+    @CsvSource({"100, 100, true", "100, -1, true", "20000, 20000, false", "20000, -1, false"})
+    void largeUploadsLeaveRoomForSmallBodies(int bytes, long declared, boolean isAdmitted) {
+        var loadLimit = new LoadLimit(1, MEGABYTE);
+        while (startUpload(loadLimit, 32_768, 32_768)) {
+            assertThat(loadLimit.bodyBytes()).isLessThanOrEqualTo(MEGABYTE);
+        }
+
+        assertThat(startUpload(loadLimit, bytes, declared)).isEqualTo(isAdmitted);
+        var report = mock(UsageReport.class);
+        loadLimit.reportUsage(report);
+        long used = loadLimit.bodyBytes();
+        verify(report).add(eq(Limit.REQUEST_BODIES), eq(used), longThat(max -> used > 0.98 * max && used <= max));
+    }
+
+    /** Returns whether the body is admitted. Its memory stays reserved, as it does during a slow upload. */
+    private static boolean startUpload(LoadLimit loadLimit, int bytes, long declared) {
+        var request = new MockHttpServletRequest("POST", "/api/v1/locks") {
+            @Override
+            public long getContentLengthLong() {
+                return declared;
+            }
+        };
+        request.setContent(new byte[bytes]);
+        var reader = new BufferedRequestReader(500_000, new RandomIds(), List.of());
+        var refusal = catchThrowableOfType(
+                ProblemException.class, () -> reader.read(request, "/api/v1/locks", loadLimit.share()));
+        return refusal == null;
     }
 
     @Test
