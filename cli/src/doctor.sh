@@ -48,10 +48,8 @@ check_node() { # display name, URL, remedy for a wrong URL, "true" if clients ne
   skew=$(printf '%s\n' "$head" | sed -n 's/^[Dd][Aa][Tt][Ee]: *//p' | skew_since "$asked")
   if [ "${skew#-}" -gt 2 ]; then
     check_failed "$1 is reachable, but its clock differs from the local clock by ${skew#-} s: synchronize both with NTP"
-  elif is_for_reading; then
-    check_ok "$1 is reachable, and its clock matches the local clock"
   else
-    check_ok "$1 is reached, and its clock agrees with the one here"
+    check_ok "$1 is reachable, and its clock matches the local clock"
   fi
   check_certificate "$1" "$output"
 }
@@ -63,7 +61,7 @@ check_certificate() { # display name, output of curl
   [ -n "$ends" ] || return 0
   days=$((($(say "$ends" | epoch) - $(date +%s)) / 86400))
   if [ "$days" -lt "$RENEW_DAYS" ]; then check_failed "the certificate of $1 expires in $days days, on $ends: $RENEW"
-  else check_ok "the certificate of $1 ends in $days days, on $ends"
+  else check_ok "the certificate of $1 expires in $days days, on $ends"
   fi
 }
 
@@ -106,23 +104,19 @@ check_caller() { # checks the key's principal and the server's version
     printf '%s' "$ANSWER" | json values principal role authenticationRequired version featureLevel 'rules.*'
   )
   if [ "$required" = true ]; then check_ok "you are $principal, with the role $role${rules:+, restricted to $rules}"
-  else check_ok "the cluster asks for no key, and lets everybody do everything"
+  else check_ok "the cluster requires no authentication, so every caller has full access"
   fi
   remaining=$(member remainingMillis)
   if [ -n "$remaining" ] && [ "$remaining" -lt $((RENEW_DAYS * 86400000)) ]; then
     format_duration "$remaining"
     check_warning "your key expires in $TIME: create its successor with $SELF keys create"
   fi
-  if [ "$version" = "$VERSION" ] || [ -z "$version" ]; then check_ok "this program has the version of the server, $VERSION"
+  # Clients and servers of different releases work together, so a difference is no failure.
+  if [ "${version:-$VERSION}/$level" = "$VERSION/$FEATURE_LEVEL" ]; then check_ok "this client has the server's version, $VERSION"
   else
-    check_failed "this client is version $VERSION, but the server is $version: download the matching client from /cli/holdfast"
-    return 0
+    say "note  this client has version $VERSION and feature level $FEATURE_LEVEL, and the server has version ${version:-unknown}" \
+      "and feature level ${level:-unknown}; its client is at /cli/holdfast"
   fi
-  case $level in
-    "$FEATURE_LEVEL") ;;
-    '') say "note  the server reports no feature level: it runs release 0.1.0-M3 or an earlier one" ;;
-    *) check_failed "this client has feature level $FEATURE_LEVEL, but the server has $level: download the matching client from /cli/holdfast" ;;
-  esac
 }
 
 check_advertised_urls() { # of the cluster in ANSWER

@@ -116,7 +116,7 @@ class CommandLineTest {
                         caller -> assertThat(caller)
                                 .isEqualTo("ok    you are billing, with the role writer, restricted to writer@lock:a."),
                         version -> assertThat(version)
-                                .startsWith("WRONG this client is version")
+                                .startsWith("note  this client has version")
                                 .contains("9.9"),
                         cluster -> assertThat(cluster).startsWith("ok    the diagnosis of n1"));
     }
@@ -273,7 +273,7 @@ class CommandLineTest {
     /** The stub prints certificate details in the format of {@code curl -v}. */
     @ParameterizedTest
     @CsvSource({
-        "Mar 24 12:00:00 2099 GMT, ok    the certificate of https://n1 ends in 2",
+        "Mar 24 12:00:00 2099 GMT, ok    the certificate of https://n1 expires in 2",
         "Jan  2 12:00:00 2024 GMT, WRONG the certificate of https://n1 expires in -"
     })
     void doctorReportsCertificateExpiry(String end, String expected) throws IOException {
@@ -285,7 +285,7 @@ class CommandLineTest {
         launcher.set("HOLDFAST_URL", "https://n1");
 
         assertThat(run("doctor").output().lines())
-                .startsWith("ok    https://n1 is reached, and its clock agrees with the one here")
+                .startsWith("ok    https://n1 is reachable, and its clock matches the local clock")
                 .anyMatch(line -> line.startsWith(expected));
     }
 

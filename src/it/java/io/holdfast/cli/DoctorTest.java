@@ -195,7 +195,9 @@ class DoctorTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            {"featureLevel":7}            | 1 | but the server has 7: download
+            {"featureLevel":7}            | 0 | note  this client
+            {"featureLevel":99}           | 0 | feature level 99; its client is at /cli/holdfast
+            {"version":"9.9"}             | 0 | the server has version 9.9
             {"remainingMillis":259200000} | 0 | warn  your key expires in 3d
             """)
     void callerIsCheckedRegardlessOfTheDiagnosis(String caller, int exitCode, String expected) {

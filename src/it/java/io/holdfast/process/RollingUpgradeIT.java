@@ -9,6 +9,7 @@ import io.holdfast.core.FeatureBound;
 import io.holdfast.diagnosis.DiagnosisProbe;
 import io.holdfast.diagnosis.FindingScenario;
 import io.holdfast.fixture.Lane;
+import io.holdfast.fixture.Tool;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.CriticalFindings;
 import io.holdfast.harness.FailureArtifacts;
@@ -77,6 +78,9 @@ class RollingUpgradeIT {
                 var critical = new CriticalFindings(cluster);
                 var load = new MixedLoad(cluster.names(), cluster::url, "upgrade", CLIENTS)) {
             load.awaitWritesThroughAllNodes(WRITES_BETWEEN, TIMEOUT);
+            var releasedClient = directory.resolve("holdfast");
+            new Tool("curl").run("-fsS", "-o", releasedClient.toString(), cluster.url("n1") + "/cli/holdfast");
+            awaitDoctorSuccess(Path.of("cli/holdfast"), cluster);
             long from = System.nanoTime();
             for (var node : cluster.names()) {
                 cluster.stop(node);
@@ -107,9 +111,21 @@ class RollingUpgradeIT {
                     .containsExactly("a");
             api.awaitMatching("n1");
             new DiagnosisProbe(api.once(), "n1").awaitGone(UPGRADE_UNFINISHED);
+            awaitDoctorSuccess(releasedClient, cluster);
             Stalls.assertOrSkip(stalls.worst(new ServiceGap(from, System.nanoTime())), SILENCE, critical::assertNone);
         }
         assertRollbackKeepsTheData(cluster, released);
+    }
+
+    /** A monitoring script may run the command line of either version. */
+    private static void awaitDoctorSuccess(Path client, ProcessCluster cluster) {
+        var script = "bash \"$0\" --url \"$1\" doctor; echo \"exit code $?\"";
+        Eventually.until(
+                TIMEOUT,
+                "the doctor of " + client + " to succeed",
+                () -> new Tool("bash")
+                        .run("-c", script, client.toString(), cluster.url("n1").toString()),
+                output -> output.contains("exit code 0"));
     }
 
     /** The release reads the log of a killed node and the last snapshot of a stopped one; the two are a majority. */
@@ -150,9 +166,7 @@ class RollingUpgradeIT {
                 "the nodes of both versions to contribute to the diagnosis",
                 () -> diagnosis.awaitReportWith(UPGRADE_UNFINISHED, "cluster").missing(),
                 List::isEmpty);
-        // Release 0.1.0-M7 can lose an election thread by itself: see docs/internals/ratis.md.
-        old.forEach(node -> assertThat(cluster.logs(node).lines())
-                .noneMatch(line -> line.contains(" ERROR ") && !line.contains(" ERROR LeaderElection ")));
+        old.forEach(node -> assertThat(cluster.logs(node)).doesNotContain(" ERROR "));
     }
 
     /** The rules for these requests depend on the feature level, and their results pass between the versions. */
