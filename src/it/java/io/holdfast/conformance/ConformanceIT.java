@@ -93,6 +93,7 @@ class ConformanceIT {
     @TestFactory
     @Order(2)
     List<DynamicTest> clientsFollowTheRules() throws IOException {
+        assumeFalse(LoadTable.NAME.equals(System.getProperty("holdfast.scenarios")));
         var checks = new ConcurrentChecks();
         if (Scenario.selects("examples") && adapters.equals(Adapter.all())) {
             var url = "HOLDFAST_URL=" + cluster.environment().get("HOLDFAST_URL");

@@ -231,14 +231,13 @@ final class LoadRun {
         pause();
     }
 
-    /** Callers wait for the failed loads, and for one more if a load has been invalidated or the entry is stale. */
+    /** Overlapping loads count as one. If the time of the second lease is unknown, they may fall into two rounds. */
     private int waitsMax() {
-        boolean hasExtraRound = switch (meanwhile) {
-            case NOTHING, WRITE, DELETE -> ending == Ending.STALE;
-            case PURGE -> ending == Ending.STALE || ending == Ending.REFUSED;
+        boolean mayOverlap = switch (meanwhile) {
+            case NOTHING, WRITE, DELETE, PURGE -> ending == Ending.STALE;
             case CLEAR, INVALIDATIONS, LEADER_CHANGE -> true;
         };
-        return hasExtraRound ? FAILURES_MAX + 1 : FAILURES_MAX;
+        return mayOverlap ? FAILURES_MAX + 1 : FAILURES_MAX;
     }
 
     /** A new leader may pass its role on to the preferred node, which makes the second lease void too. */
