@@ -53,7 +53,7 @@ class ElectionGateTest {
             var leader = Thread.ofPlatform()
                     .start(() -> requests.onNext(append(group, 5).build()));
             try {
-                Eventually.within(BareGroup.TIMEOUT, () -> !leader.isAlive() || isJoining(leader));
+                Eventually.within(BareGroup.TIMEOUT, () -> replica.getInfo().getCurrentTerm() > 2 || isJoining(leader));
 
                 assertThat(election.isAlive()).isTrue();
                 assertThat(replica.getInfo().getCurrentTerm())
