@@ -22,9 +22,10 @@ import org.springframework.util.Assert;
 /**
  * A {@link QueueSchedule} whose placeholders are resolved.
  *
+ * @param template the name before its placeholders were resolved
  * @param method the annotated method, as {@code Class.method}
  */
-record ScheduleDeclaration(String name, String method, ScheduleSettings settings, String body) {
+record ScheduleDeclaration(String name, String template, String method, ScheduleSettings settings, String body) {
 
     /** The attribute with which a message names its schedule. */
     static final String ATTRIBUTE = "schedule";
@@ -35,6 +36,9 @@ record ScheduleDeclaration(String name, String method, ScheduleSettings settings
     /** The attribute that names the annotated method, because the name of its schedule can differ between instances. */
     static final String METHOD = "schedule-method";
 
+    /** The attribute with the unresolved name, which distinguishes another instance's schedule from a renamed one. */
+    static final String TEMPLATE = "schedule-template";
+
     private static final Logger LOG = LoggerFactory.getLogger(ScheduleDeclaration.class);
     private static final ScheduleSettings DISABLED = ScheduleSettings.cron(Scheduled.CRON_DISABLED);
 
@@ -44,6 +48,7 @@ record ScheduleDeclaration(String name, String method, ScheduleSettings settings
         return AnnotatedElementUtils.findMergedRepeatableAnnotations(method, QueueSchedule.class).stream()
                 .map(schedule -> new ScheduleDeclaration(
                         Placeholders.evaluate(schedule.name(), beans),
+                        schedule.name(),
                         method.getDeclaringClass().getName() + "." + method.getName(),
                         settings(schedule, resolver),
                         requireJson(resolver.apply(schedule.body()))))
@@ -81,6 +86,11 @@ record ScheduleDeclaration(String name, String method, ScheduleSettings settings
         return settings.equals(other.settings) && body.equals(other.body);
     }
 
+    /** Returns whether an occurrence comes from this annotation in any instance. Those of 0.1.0-M8 have no template. */
+    boolean isSourceOf(Map<String, String> attributes) {
+        return method.equals(attributes.get(METHOD)) && template.equals(attributes.getOrDefault(TEMPLATE, template));
+    }
+
     /** Returns attributes like those of an occurrence. */
     Map<String, String> sampleAttributes() {
         return Map.of(ATTRIBUTE, name, "scheduled-at", "2030-01-31T08:00:00Z");
@@ -102,8 +112,11 @@ record ScheduleDeclaration(String name, String method, ScheduleSettings settings
     /** A disabled declaration deletes nothing, because other instances may have enabled it. */
     private void applyTo(MessageQueue queue) {
         if (isEnabled()) {
-            var message = Message.of(Content.jsonText(body));
-            queue.schedule(name, settings, message.attribute(DECLARED, "true").attribute(METHOD, method));
+            var message = Message.of(Content.jsonText(body))
+                    .attribute(DECLARED, "true")
+                    .attribute(METHOD, method)
+                    .attribute(TEMPLATE, template);
+            queue.schedule(name, settings, message);
             return;
         }
         for (var existing : queue.schedules()) {

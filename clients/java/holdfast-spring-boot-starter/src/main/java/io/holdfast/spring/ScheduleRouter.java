@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.springframework.util.Assert;
 
@@ -37,7 +36,7 @@ final class ScheduleRouter {
     }
 
     private void requireOneMethod(String schedule) {
-        var owners = ownersOf(ScheduleDeclaration::name, schedule);
+        var owners = ownersOf(declaration -> declaration.name().equals(schedule));
         Assert.state(
                 haveOneMethod(owners),
                 () -> "the schedule " + schedule + " is declared on "
@@ -82,9 +81,9 @@ final class ScheduleRouter {
      */
     private List<ListenerEndpoint> candidates(ReceivedMessage message) {
         var attributes = message.attributes();
-        var owners = ownersOf(ScheduleDeclaration::name, attributes.getOrDefault(ScheduleDeclaration.ATTRIBUTE, ""));
+        var owners = ownersOf(schedule -> schedule.name().equals(attributes.get(ScheduleDeclaration.ATTRIBUTE)));
         if (owners.isEmpty()) {
-            owners = ownersOf(ScheduleDeclaration::method, attributes.getOrDefault(ScheduleDeclaration.METHOD, ""));
+            owners = ownersOf(schedule -> schedule.isSourceOf(attributes));
         }
         if (!owners.isEmpty()) {
             return owners;
@@ -96,10 +95,9 @@ final class ScheduleRouter {
                         .toList();
     }
 
-    private List<ListenerEndpoint> ownersOf(Function<ScheduleDeclaration, String> property, String value) {
+    private List<ListenerEndpoint> ownersOf(Predicate<ScheduleDeclaration> condition) {
         return endpoints.stream()
-                .filter(endpoint -> endpoint.schedules().stream()
-                        .anyMatch(schedule -> property.apply(schedule).equals(value)))
+                .filter(endpoint -> endpoint.schedules().stream().anyMatch(condition))
                 .toList();
     }
 

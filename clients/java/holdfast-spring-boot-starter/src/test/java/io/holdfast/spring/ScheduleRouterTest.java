@@ -11,6 +11,7 @@ import io.holdfast.client.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -70,6 +71,14 @@ class ScheduleRouterTest {
         @QueueListener(value = "jobs", id = "disabled")
         @QueueSchedule(name = "disabled", cron = "-")
         void run() {}
+    }
+
+    record Closing(Queue<String> calls) {
+        @QueueListener("jobs")
+        @QueueSchedule(name = "close-${market}", cron = "0 0 18 * * *")
+        void close(ReceivedMessage message) {
+            calls.add(message.id());
+        }
     }
 
     interface Job {
@@ -186,6 +195,29 @@ class ScheduleRouterTest {
         assertThat(failureOf("deleted")).contains("no running listener method");
         assertThat(node.calls("/schedules/purge").get(0).text())
                 .contains("\"schedule-declared\":\"true\"", "\"schedule-method\":\"" + own + '"');
+    }
+
+    @Test
+    void methodRunsForItsSchedulesOfOtherInstancesButNotForAFormerName() {
+        var method = Closing.class.getName() + ".close";
+        sendDeclared("shut-eu", Map.of("schedule-method", method, "schedule-template", "shut-${market}"));
+        sendDeclared("close-us", Map.of("schedule-method", method, "schedule-template", "close-${market}"));
+        sendDeclared("close-of-m8", Map.of("schedule-method", method));
+        Applications.connectedTo(node.address())
+                .withPropertyValues("market=eu")
+                .withBean(Closing.class, () -> new Closing(calls))
+                .run(context -> eventually(() -> calls.contains("close-of-m8")));
+        assertThat(calls).containsExactly("close-us", "close-of-m8");
+        assertThat(failureOf("shut-eu")).contains("no running listener method");
+        // Instances of 0.1.0-M8 compare the whole of schedule-method, so it must not contain the template.
+        assertThat(node.calls("/schedules/close-eu").get(0).text())
+                .contains("\"schedule-method\":\"" + method + '"', "\"schedule-template\":\"close-${market}\"");
+    }
+
+    private void sendDeclared(String schedule, Map<String, String> declaration) {
+        var attributes = new HashMap<>(declaration);
+        attributes.putAll(Map.of("schedule", schedule, "schedule-declared", "true"));
+        ready.add(Map.of("id", schedule, "receipt", schedule, "attributes", attributes));
     }
 
     @Test
