@@ -21,13 +21,7 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
  */
 final class IndexedHandlerMapping extends RequestMappingHandlerMapping {
 
-    /** @param plain its pattern, if that is a simple one */
-    private record Operation(
-            RequestMappingInfo mapping,
-            HandlerMethod method,
-            @Nullable SegmentPattern plain) {}
-
-    private record Match(Operation operation, Map<String, String> variables) {}
+    private record Operation(RequestMappingInfo mapping, HandlerMethod method) {}
 
     /** Before the mapping of Actuator's endpoints, which has order -100 and tries all its patterns on every request. */
     private static final int ORDER = -200;
@@ -57,17 +51,13 @@ final class IndexedHandlerMapping extends RequestMappingHandlerMapping {
                 .forEach(pattern -> mapping.getMethodsCondition()
                         .getMethods()
                         .forEach(verb -> built.computeIfAbsent(key(verb.name(), pattern), _ -> new ArrayList<>())
-                                .add(new Operation(mapping, method, SegmentPattern.of(mapping, pattern))))));
+                                .add(new Operation(mapping, method)))));
         index = built;
     }
 
     @Override
     protected @Nullable HandlerMethod lookupHandlerMethod(String path, HttpServletRequest request) throws Exception {
         var candidates = index.getOrDefault(key(request.getMethod(), path), List.of());
-        var plain = onlyPlain(candidates, path);
-        if (plain != null && plain.operation().mapping().getProducesCondition().isEmpty()) {
-            return select(plain, path, request);
-        }
         Operation found = null;
         RequestMappingInfo match = null;
         for (var candidate : candidates) {
@@ -92,15 +82,6 @@ final class IndexedHandlerMapping extends RequestMappingHandlerMapping {
         return found.method();
     }
 
-    private static HandlerMethod select(Match match, String path, HttpServletRequest request) {
-        var operation = match.operation();
-        request.setAttribute(BEST_MATCHING_HANDLER_ATTRIBUTE, operation.method());
-        request.setAttribute(BEST_MATCHING_PATTERN_ATTRIBUTE, String.valueOf(operation.plain()));
-        request.setAttribute(PATH_WITHIN_HANDLER_MAPPING_ATTRIBUTE, path);
-        request.setAttribute(URI_TEMPLATE_VARIABLES_ATTRIBUTE, match.variables());
-        return operation.method();
-    }
-
     /** Normalizes the names in the path here, before access checks and controllers read them. */
     @Override
     protected void handleMatch(RequestMappingInfo mapping, String path, HttpServletRequest request) {
@@ -112,27 +93,6 @@ final class IndexedHandlerMapping extends RequestMappingHandlerMapping {
                     variable.equals(ENTRY_KEY) ? value.toString() : NameText.normal(value.toString())));
             request.setAttribute(URI_TEMPLATE_VARIABLES_ATTRIBUTE, normal);
         }
-    }
-
-    /** The operation whose pattern matches the path, if it is the only one and all candidates have a plain pattern. */
-    private static @Nullable Match onlyPlain(List<Operation> candidates, String path) {
-        if (path.indexOf('%') >= 0) {
-            return null;
-        }
-        Match only = null;
-        for (var candidate : candidates) {
-            if (candidate.plain() == null) {
-                return null;
-            }
-            var variables = candidate.plain().match(path);
-            if (variables != null) {
-                if (only != null) {
-                    return null;
-                }
-                only = new Match(candidate, variables);
-            }
-        }
-        return only;
     }
 
     private static String key(String method, String path) {
