@@ -37,7 +37,7 @@ public record BackingStoreWatermark(long epoch, long life, String run, long mark
      * Records the run id and watermark reported by the store. A watermark below the expected one means that the store
      * has lost data, and starts a new epoch.
      */
-    public BackingStoreWatermark met(long sequence, String nextRun, long found) {
+    public BackingStoreWatermark attached(long sequence, String nextRun, long found) {
         return found < mark
                 ? new BackingStoreWatermark(sequence, sequence, nextRun, 0)
                 : new BackingStoreWatermark(epoch, sequence, nextRun, mark);

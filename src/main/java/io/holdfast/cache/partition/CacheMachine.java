@@ -117,7 +117,7 @@ public final class CacheMachine implements Machine<CacheCommand>, QueryableMachi
             case CacheCommand.Evict evict -> removalCommands.evict(evict);
             case CacheCommand.DropTombstones drop -> removalCommands.dropTombstones(drop.count());
             case CacheCommand.Clean clean -> new WriteBackState(partition, step).clean(clean);
-            case CacheCommand.AttachStore meet -> new WriteBackState(partition, step).meet(meet);
+            case CacheCommand.AttachStore attach -> new WriteBackState(partition, step).attach(attach);
             case CacheCommand.NoteMissing note -> new WriteBackState(partition, step).noteMissing(note);
             case CacheCommand.Reload reload -> new WriteBackState(partition, step).reload(reload);
             case CacheCommand.ReturnFill returned -> {

@@ -7,13 +7,14 @@ package io.holdfast.cache.partition;
 final class FullWriteBack {
 
     /** The state of the write-back in a snapshot. */
-    record ResupplyRow(long target, long atVersion, String atKey) {}
+    record SavedPosition(long target, long cursorVersion, String cursorKey) {}
 
     private final CachePartition partition;
     /** The version at which the write-back ends; {@link EntryRow#NO_VERSION} while it is idle. */
     private long target = EntryRow.NO_VERSION;
 
-    private EntryRow at = new EntryRow("");
+    /** The last row that the scan has visited. */
+    private EntryRow cursor = new EntryRow("");
 
     FullWriteBack(CachePartition partition) {
         this.partition = partition;
@@ -26,39 +27,39 @@ final class FullWriteBack {
     /** Starts at the oldest row, even if another write-back is in progress. */
     void begin(CacheStepContext step) {
         target = step.sequence();
-        at = new EntryRow("");
-        at.version = EntryRow.NO_VERSION;
+        cursor = new EntryRow("");
+        cursor.version = EntryRow.NO_VERSION;
     }
 
     /** Whether the row has yet to be marked as dirty. */
     boolean covers(EntryRow row) {
-        return isRunning() && row.version < target && EntryRow.BY_VERSION.compare(row, at) > 0;
+        return isRunning() && row.version < target && EntryRow.BY_VERSION.compare(row, cursor) > 0;
     }
 
     /** Whether the scan has passed this row, so that all rows marked as dirty later sort after it. */
     boolean hasPassed(EntryRow row) {
-        return !isRunning() || EntryRow.BY_VERSION.compare(row, at) <= 0;
+        return !isRunning() || EntryRow.BY_VERSION.compare(row, cursor) <= 0;
     }
 
     /** Visits at most this many rows; returns how many it has visited. */
-    int pass(int most) {
-        int looked = 0;
-        while (isRunning() && looked < most) {
-            var row = partition.byVersion.higher(at);
+    int scan(int rowsMax) {
+        int visited = 0;
+        while (isRunning() && visited < rowsMax) {
+            var row = partition.byVersion.higher(cursor);
             if (row == null || row.version >= target) {
                 target = EntryRow.NO_VERSION;
-                return looked;
+                return visited;
             }
-            looked++;
-            at = new EntryRow(row.key);
-            at.version = row.version;
+            visited++;
+            cursor = new EntryRow(row.key);
+            cursor.version = row.version;
             if (!row.dirty) {
                 partition.removeFromIndexes(row);
                 row.dirty = true;
                 partition.save(row);
             }
         }
-        return looked;
+        return visited;
     }
 
     /** Continues in every timer step until it is complete. */
@@ -66,13 +67,13 @@ final class FullWriteBack {
         return isRunning() ? 0 : EntryRow.NEVER;
     }
 
-    ResupplyRow save() {
-        return new ResupplyRow(target, at.version, at.key);
+    SavedPosition save() {
+        return new SavedPosition(target, cursor.version, cursor.key);
     }
 
-    void load(ResupplyRow row) {
+    void load(SavedPosition row) {
         target = row.target();
-        at = new EntryRow(row.atKey());
-        at.version = row.atVersion();
+        cursor = new EntryRow(row.cursorKey());
+        cursor.version = row.cursorVersion();
     }
 }

@@ -30,7 +30,7 @@ final class PartitionSnapshot {
             long purgeFloor,
             long touched,
             RemovedEntrySweep.SweepRow sweep,
-            FullWriteBack.ResupplyRow resupply,
+            FullWriteBack.SavedPosition fullWriteBack,
             BackingStoreWatermark store,
             CacheQueryResult.Tally tally,
             int floors) {}
@@ -82,7 +82,7 @@ final class PartitionSnapshot {
         partition.purgeFloor = row.purgeFloor();
         partition.touched = row.touched();
         partition.sweep.load(row.sweep());
-        partition.fullWriteBack.load(row.resupply());
+        partition.fullWriteBack.load(row.fullWriteBack());
         partition.store = row.store();
         partition.counters.add(row.tally());
         for (int left = row.floors(); left > 0; left--) {

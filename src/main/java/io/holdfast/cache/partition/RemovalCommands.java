@@ -84,7 +84,7 @@ final class RemovalCommands {
         if (left > 0) {
             left -= partition.sweep.pass(step, left);
             partition.sweep.forget(step);
-            partition.fullWriteBack.pass(left);
+            partition.fullWriteBack.scan(left);
         }
         if (partition.counters.expired > expired) {
             step.emit(new CacheEvent.Expired(partition.cache, (int) (partition.counters.expired - expired)));

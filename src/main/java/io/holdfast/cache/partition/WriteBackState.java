@@ -23,12 +23,12 @@ final class WriteBackState {
         this.step = step;
     }
 
-    CacheResult meet(CacheCommand.AttachStore command) {
-        boolean isKnown =
-                partition.birth != command.birth() || partition.store.life() != command.life() || !partition.isBacked();
-        if (!isKnown) {
+    CacheResult attach(CacheCommand.AttachStore command) {
+        boolean isCurrent =
+                partition.birth == command.birth() && partition.store.life() == command.life() && partition.isBacked();
+        if (isCurrent) {
             long epoch = partition.store.epoch();
-            partition.store = partition.store.met(step.sequence(), command.run(), command.found());
+            partition.store = partition.store.attached(step.sequence(), command.run(), command.found());
             if (partition.store.epoch() != epoch) {
                 partition.fullWriteBack.begin(step);
                 step.emit(new CacheEvent.StoreLost(partition.cache, partition.store.epoch()));
