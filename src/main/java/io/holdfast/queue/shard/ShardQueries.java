@@ -7,7 +7,6 @@ import io.holdfast.queue.MessageState;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueQuery;
 import io.holdfast.queue.QueueQueryResult;
-import io.holdfast.queue.QueueQueryResult.Counts;
 import io.holdfast.queue.QueueQueryResult.HolderCount;
 import io.holdfast.queue.QueueQueryResult.HolderCounts;
 import io.holdfast.queue.QueueQueryResult.MessageView;
@@ -63,12 +62,14 @@ final class ShardQueries {
     }
 
     private ShardView shard() {
-        int oldest = state.inFlight.first();
-        var redrive = state.redrive;
+        int oldestInFlight = state.inFlight.first();
+        long oldestInFlightMillis = oldestInFlight == MessageSlab.NONE ? 0 : now - state.slab.since(oldestInFlight);
+        int blockedGroups = state.groups.alive - state.groups.turns.size();
+        long pauseEndsMillis = outlook.remaining(state.pauseEnds());
+        var redrive = state.redrive == null ? null : state.redrive.view();
         boolean hasRuns = state.follows(SCHEDULE_RUNS);
-        Counts counts = state.shardCounters.counts();
         return new ShardView(
-                true,
+                /* exists= */ true,
                 state.birth,
                 state.version,
                 state.ready(),
@@ -76,19 +77,19 @@ final class ShardQueries {
                 state.delayed,
                 state.dead.size(),
                 state.bytes,
-                state.groups.alive,
-                state.groups.alive - state.groups.turns.size(),
+                /* groups= */ state.groups.alive,
+                blockedGroups,
                 oldestReady(),
-                oldest == MessageSlab.NONE ? 0 : now - state.slab.since(oldest),
+                oldestInFlightMillis,
                 state.sendPause.active(),
                 state.receivePause.active(),
-                outlook.remaining(state.pauseEnds()),
-                redrive == null ? null : redrive.view(),
-                counts,
+                pauseEndsMillis,
+                redrive,
+                state.shardCounters.counts(),
                 state.lastRedrive,
                 outlook.flow(),
                 state.follows(ISOLATION) && isFull(),
-                state.groupPauses.size(),
+                /* pausedGroups= */ state.groupPauses.size(),
                 hasRuns ? state.groups.full : 0,
                 hasRuns ? state.schedules : 0,
                 hasRuns ? state.skippingSchedules : 0);
