@@ -25,12 +25,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Collects the {@link LinkReport}s of all running nodes, and keeps this node's {@link Reachability} up to date. */
+/**
+ * Collects the {@link LinkReport}s of all running nodes, and keeps this node's {@link Reachability} up to date. The same
+ * reports carry the {@link ServiceReport}s, from which the nodes find the impaired ones.
+ */
 public final class LinkSurvey implements LeaderLinks {
 
     /**
-     * An older report counts in no further round. Short enough that a stopped node's report expires before the links to
-     * it are confirmed as blocked.
+     * The age at which a report expires. Short enough that a stopped node's report expires before the links to it are
+     * confirmed as blocked.
      */
     private static final long REPORT_MILLIS_MAX = 3_000;
 

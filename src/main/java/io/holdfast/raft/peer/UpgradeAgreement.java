@@ -23,6 +23,9 @@ import org.slf4j.LoggerFactory;
  * meanwhile. After a restart, the stored level is assumed for nodes that are down, unless a reachable node reports a
  * lower one. A node that joins need not ask all others if one of them already knows the result. An edge node
  * that is down is not awaited, because it reads no log.
+ *
+ * <p>No level can be assumed for a member that is down, although running peers below level 8 are refused. A member of
+ * 0.1.0-M5 that returns can decode many entries of level 8. It would apply them by its own rules, and diverge while ready.
  */
 public final class UpgradeAgreement implements FeatureLevel {
 
