@@ -15,16 +15,15 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class TopicWaiters {
 
     /** A waiter for the next event on a topic. It is single-use; register a new one for the next. */
-    public final class Parked {
+    public static final class Parked {
         private final CompletableFuture<Boolean> woken = new CompletableFuture<>();
 
         /** Waits at most this many nanoseconds; false if no event came. */
         public boolean await(long nanos) throws InterruptedException {
-            return timeouts.await(woken, nanos);
+            return Timeouts.await(woken, nanos);
         }
     }
 
-    private final Timeouts timeouts = new Timeouts();
     private final ConcurrentHashMap<Topic, List<Parked>> parked = new ConcurrentHashMap<>();
 
     /** Registers a waiter. Call this before reading the state, so that no later event is missed. */

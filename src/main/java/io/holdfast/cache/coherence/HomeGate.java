@@ -50,7 +50,6 @@ final class HomeGate implements ProposalGate {
     private final HomeMeters meters;
     private final CoherenceMessage.MessageCodec messageCodec;
     private final Duration timeout;
-    private final Timeouts timeouts = new Timeouts();
     private final ReentrantLock lock = new ReentrantLock();
     private volatile @Nullable Leadership current;
 
@@ -288,7 +287,7 @@ final class HomeGate implements ProposalGate {
     private void await(ChangePass pass, CompletableFuture<Boolean> waiter) {
         var why = "interrupted while invalidating copies";
         try {
-            if (!timeouts.await(waiter, timeout.toNanos())) {
+            if (!Timeouts.await(waiter, timeout.toNanos())) {
                 why = "a node that may have a copy does not answer, and its lease has not expired yet";
             } else if (waiter.resultNow()) {
                 return;

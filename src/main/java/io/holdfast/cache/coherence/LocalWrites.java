@@ -6,7 +6,6 @@ import io.holdfast.cache.protocol.CacheAgent;
 import io.holdfast.cache.protocol.CopyState;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.DataGroupReply;
-import io.holdfast.concurrent.Timeouts;
 import io.holdfast.core.Request;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +24,6 @@ final class LocalWrites {
     private final HomeClient homeClient;
     private final ClientCopies clients;
     private final ReentrantLock lock;
-    private final Timeouts timeouts = new Timeouts();
     /**
      * Changes in flight of entries that no other node has a copy of. A change whose result is kept is removed in the
      * same critical section: the copy may be invalidated right after, and must not be returned to later readers.
@@ -66,7 +64,6 @@ final class LocalWrites {
         try {
             var outcome = RemoteRead.await(
                     change,
-                    timeouts,
                     Math.min(
                             deadlineNanos - System.nanoTime(),
                             homeClient.timeout(RemoteReads.REFRESH_TIMEOUT).toNanos()));

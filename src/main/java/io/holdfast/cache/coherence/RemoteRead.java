@@ -4,9 +4,9 @@ import io.holdfast.cache.protocol.CacheAgent;
 import io.holdfast.cache.protocol.CachedCopy;
 import io.holdfast.cache.protocol.CopyState;
 import io.holdfast.cluster.NoLeaderException;
-import io.holdfast.concurrent.Timeouts;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -35,17 +35,13 @@ record RemoteRead(CacheAgent.Read read, long number, CompletableFuture<@Nullable
 
     /** Waits for the result; null if there is none. */
     @Nullable
-    Outcome await(Timeouts timeouts, long nanos) throws TimeoutException {
-        return await(outcome, timeouts, nanos);
+    Outcome await(long nanos) throws TimeoutException {
+        return await(outcome, nanos);
     }
 
-    static @Nullable Outcome await(CompletableFuture<@Nullable Outcome> outcome, Timeouts timeouts, long nanos)
-            throws TimeoutException {
+    static @Nullable Outcome await(CompletableFuture<@Nullable Outcome> outcome, long nanos) throws TimeoutException {
         try {
-            if (!timeouts.await(outcome, nanos)) {
-                throw new TimeoutException();
-            }
-            return outcome.get();
+            return outcome.get(nanos, TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             throw new IllegalStateException(e);
         } catch (InterruptedException e) {
@@ -54,6 +50,7 @@ record RemoteRead(CacheAgent.Read read, long number, CompletableFuture<@Nullable
         }
     }
 
+    /** A thread that waits for a future counts as its dependent. */
     boolean isAwaited() {
         return outcome.getNumberOfDependents() > 0;
     }

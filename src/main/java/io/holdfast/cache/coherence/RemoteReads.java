@@ -6,7 +6,6 @@ import io.holdfast.cache.protocol.CacheAgent;
 import io.holdfast.cache.protocol.MessageToHome;
 import io.holdfast.cache.protocol.MessageToNode;
 import io.holdfast.cluster.NoLeaderException;
-import io.holdfast.concurrent.Timeouts;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +28,6 @@ final class RemoteReads {
     private final HomeClient homeClient;
     private final RefreshMeters refreshMeters;
     private final ReentrantLock lock;
-    private final Timeouts timeouts = new Timeouts();
     private final Map<CacheKey, RemoteRead> remoteReads = new HashMap<>();
     private long arrivals;
 
@@ -92,7 +90,6 @@ final class RemoteReads {
         boolean isRefresh = remoteRead.read().isRefresh();
         try {
             return remoteRead.await(
-                    timeouts,
                     isRefresh
                             ? Math.min(left, homeClient.timeout(REFRESH_TIMEOUT).toNanos())
                             : left);

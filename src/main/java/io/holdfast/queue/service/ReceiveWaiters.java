@@ -2,7 +2,6 @@ package io.holdfast.queue.service;
 
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroup;
-import io.holdfast.concurrent.Timeouts;
 import io.holdfast.core.Limit;
 import io.holdfast.core.UsageReport;
 import io.holdfast.core.UsageSource;
@@ -55,7 +54,6 @@ public final class ReceiveWaiters implements UsageSource {
     private record WaitKey(QueueName queue, Map<Shard, DataGroup> shards) {}
 
     private final int waitersMax;
-    private final Timeouts timeouts = new Timeouts();
     private final Map<WaitKey, WaitQueue> waitQueues = new ConcurrentHashMap<>();
     private int count;
     private volatile boolean closed;
@@ -65,10 +63,10 @@ public final class ReceiveWaiters implements UsageSource {
     }
 
     /** The waiters for the same shards, and what is known about those. */
-    private final class WaitQueue {
+    private static final class WaitQueue {
 
         private final Map<Shard, DataGroup> shards;
-        private final WaitLine line = new WaitLine(this::available, timeouts);
+        private final WaitLine line = new WaitLine(this::available);
         private final Set<Shard> watched = new HashSet<>();
 
         /** The latest number of messages that the leader reported, for shards without a local replica. */

@@ -32,13 +32,11 @@ final class WaitLine {
     }
 
     private final LongSupplier available;
-    private final Timeouts timeouts;
     private final Set<Waiter> waiters = new LinkedHashSet<>();
 
     /** @param available the number of messages that can be received now; must not block */
-    WaitLine(LongSupplier available, Timeouts timeouts) {
+    WaitLine(LongSupplier available) {
         this.available = available;
-        this.timeouts = timeouts;
     }
 
     /** A waiting receive. No message is missed between its creation and {@link #close}. */
@@ -165,7 +163,7 @@ final class WaitLine {
 
     private void awaitDone(CompletableFuture<?> future, long nanos) {
         try {
-            var unused = timeouts.await(future, nanos);
+            var unused = Timeouts.await(future, nanos);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -27,7 +27,6 @@ final class SessionEventDispatcher {
 
     private final EventFeed feed;
     private final Function<Event, @Nullable ApiEvent> mapping;
-    private final Timeouts timeouts = new Timeouts();
     private final Map<String, Set<Subscription>> bySession = new HashMap<>();
     private EventId dispatched = EventId.START;
     private boolean isRunning;
@@ -67,7 +66,7 @@ final class SessionEventDispatcher {
                 return read; // the feed was reset to an earlier position
             }
             try {
-                var unused = timeouts.await(skipped, timeout.toNanos());
+                var unused = Timeouts.await(skipped, timeout.toNanos());
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }

@@ -2,7 +2,6 @@ package io.holdfast.queue.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.concurrent.Timeouts;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +15,7 @@ class WaitLineTest {
     private static final long FOREVER = TimeUnit.MINUTES.toNanos(10);
 
     private final AtomicLong messages = new AtomicLong();
-    private final WaitLine line = new WaitLine(messages::get, new Timeouts());
+    private final WaitLine line = new WaitLine(messages::get);
     private final WaitLine.Waiter first = line.enter(() -> {});
     private final WaitLine.Waiter second = line.enter(() -> {});
 
