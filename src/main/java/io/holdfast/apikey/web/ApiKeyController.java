@@ -54,7 +54,7 @@ class ApiKeyController {
     @Operation(operationId = "createKey", summary = "Create a key", description = """
             Requires the `admin` role. The response contains the token. It is shown only once, because only its hash is stored. A \
             principal can have two keys, so that a new one can be distributed before the old one is revoked.""")
-    ResponseEntity<Object> create(@RequestBody CreateApiKeyRequest body, CoordinationMutation mutation) {
+    ResponseEntity<NewKeyView> create(@RequestBody CreateApiKeyRequest body, CoordinationMutation mutation) {
         var token = apiKeyGenerator.generate();
         var command = body.parse(token);
         return switch (mutation.submit(command, ApiKeyResult.class)) {
@@ -63,7 +63,7 @@ class ApiKeyController {
                         .header(HttpHeaders.CACHE_CONTROL, "no-store")
                         .body(NewKeyView.of(key.toString(), command, key.equals(token.key()) ? token.token() : null));
             case Refused(var reason) ->
-                mutation.refuse(ApiKeyProblems.refused(reason, token.key().toString(), command.principal()));
+                throw mutation.refuse(ApiKeyProblems.refused(reason, token.key().toString(), command.principal()));
             case ApiKeyResult other -> throw new IllegalStateException("unexpected command result: " + other);
         };
     }
@@ -72,14 +72,13 @@ class ApiKeyController {
     @Operation(operationId = "revokeKey", summary = "Revoke a key", description = """
             Requires the `admin` role. Every node that is connected to the cluster rejects the key after about a second; requests \
             in flight are completed. The last admin key without rules cannot be revoked.""")
-    ResponseEntity<Object> revoke(
+    RevokedView revoke(
             @Parameter(description = "The key's id, which is not secret", example = EXAMPLE) @PathVariable String key,
             CoordinationMutation mutation) {
         var id = RequestInput.valid(() -> ApiKeyId.parse(key));
         return switch (mutation.submit(new Revoke(id), ApiKeyResult.class)) {
-            case Revoked revoked ->
-                ResponseEntity.ok(new RevokedView(revoked.key().toString(), "REVOKED"));
-            case Refused(var reason) -> mutation.refuse(ApiKeyProblems.refused(reason, key, ""));
+            case Revoked revoked -> new RevokedView(revoked.key().toString(), "REVOKED");
+            case Refused(var reason) -> throw mutation.refuse(ApiKeyProblems.refused(reason, key, ""));
             case ApiKeyResult other -> throw new IllegalStateException("unexpected command result: " + other);
         };
     }

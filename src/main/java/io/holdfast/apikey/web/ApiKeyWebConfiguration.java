@@ -4,15 +4,9 @@ import static io.holdfast.apikey.ApiKeyPrimitive.KEYS;
 
 import io.holdfast.apikey.ApiKeyMachine;
 import io.holdfast.apikey.ApiKeyPrimitive;
-import io.holdfast.apikey.web.ApiKeyResponses.NewKeyView;
-import io.holdfast.apikey.web.ApiKeyResponses.PageView;
-import io.holdfast.apikey.web.ApiKeyResponses.RevokedView;
-import io.holdfast.apikey.web.CallerController.CallerView;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.web.StateMeters;
-import io.holdfast.web.openapi.ApiDocs;
-import io.holdfast.web.openapi.OperationDocs;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ObjectProvider;
@@ -35,17 +29,6 @@ class ApiKeyWebConfiguration {
     ServerVersion serverVersion(ObjectProvider<BuildProperties> build) {
         var known = build.getIfAvailable();
         return new ServerVersion(known == null ? null : known.getVersion());
-    }
-
-    /** The operations on API keys in the OpenAPI document. */
-    @Bean
-    ApiDocs keyDocs() {
-        return ApiDocs.of(
-                ApiKeyProblems.class,
-                OperationDocs.of("getCaller", CallerView.class).needsNoMajority(),
-                OperationDocs.of("createKey", NewKeyView.class),
-                OperationDocs.of("listKeys", PageView.class),
-                OperationDocs.of("revokeKey", RevokedView.class).removes());
     }
 
     @Bean

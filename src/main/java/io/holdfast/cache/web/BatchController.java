@@ -11,7 +11,6 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -122,8 +121,8 @@ class BatchController {
             Each read is linearizable, but the batch is not a consistent snapshot. When the values exceed 4 MiB in \
             total, the rest are omitted with status 413: read those entries individually. With `client` and `lease`, \
             the client may keep a copy of each item that has `copyMillis`.""")
-    ResponseEntity<Object> get(@PathVariable String cache, @RequestBody GetRequest body) {
-        return ResponseEntity.ok(new ItemsView(replies.get(cacheRouter.cache(cache), body)));
+    ItemsView get(@PathVariable String cache, @RequestBody GetRequest body) {
+        return new ItemsView(replies.get(cacheRouter.cache(cache), body));
     }
 
     @PostMapping("/batch-put")
@@ -133,18 +132,16 @@ class BatchController {
             status 412, and the others 424. An atomic batch must be in one data group. Keys that share a part in \
             braces are in the same group, such as `{alice}/name` and `{alice}/mail`; keys in different groups are \
             rejected with 422 `keys-apart`. A retry with the same idempotency key does not write any entry twice.""")
-    ResponseEntity<Object> put(@PathVariable String cache, @RequestBody PutRequest body, DataGroupMutation mutation) {
+    ItemsView put(@PathVariable String cache, @RequestBody PutRequest body, DataGroupMutation mutation) {
         boolean atomic = Boolean.TRUE.equals(body.atomic());
-        return ResponseEntity.ok(new ItemsView(replies.put(cacheRouter.cache(cache), body.items(), atomic, mutation)));
+        return new ItemsView(replies.put(cacheRouter.cache(cache), body.items(), atomic, mutation));
     }
 
     @PostMapping("/batch-delete")
     @Operation(operationId = "deleteCacheEntries", summary = "Delete several entries", description = """
             Works like `batch-put`: entries are deleted independently, or all or none if `atomic` is set.""")
-    ResponseEntity<Object> delete(
-            @PathVariable String cache, @RequestBody DeleteRequest body, DataGroupMutation mutation) {
+    ItemsView delete(@PathVariable String cache, @RequestBody DeleteRequest body, DataGroupMutation mutation) {
         boolean atomic = Boolean.TRUE.equals(body.atomic());
-        return ResponseEntity.ok(
-                new ItemsView(replies.delete(cacheRouter.cache(cache), body.items(), atomic, mutation)));
+        return new ItemsView(replies.delete(cacheRouter.cache(cache), body.items(), atomic, mutation));
     }
 }

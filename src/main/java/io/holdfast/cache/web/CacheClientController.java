@@ -51,7 +51,8 @@ class CacheClientController {
             Under this lease, a client may keep copies of the entries that it reads with `batch-get`, from all caches \
             that have `clientCopies` set. It must poll the lease continuously, and may read a copy only while the \
             lease lasts. A client that has delayed a change is refused for a time. Any node accepts the request.""")
-    ResponseEntity<Object> open(@Parameter(description = CLIENT, example = "billing-1") @PathVariable String client) {
+    ResponseEntity<ClientLeaseView> open(
+            @Parameter(description = CLIENT, example = "billing-1") @PathVariable String client) {
         var opening = leasing.open(client);
         return ResponseEntity.status(HttpStatus.CREATED).body(ClientLeaseView.of(opening.lease(), opening.renewal()));
     }
@@ -77,7 +78,7 @@ class CacheClientController {
     @Operation(operationId = "closeCacheLease", summary = "Close a lease for keeping copies", description = """
             Drop all copies first: changes no longer wait for the client. Succeeds even if the lease has ended. Any \
             node accepts the request.""")
-    ResponseEntity<Object> close(
+    ResponseEntity<Void> close(
             @Parameter(description = CLIENT, example = "billing-1") @PathVariable String client,
             @Parameter(description = LEASE) @PathVariable String lease) {
         leasing.close(ClientLeaseOperations.holder(client, lease));

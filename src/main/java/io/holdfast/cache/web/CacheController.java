@@ -89,7 +89,7 @@ class CacheController {
             data groups that could not be reached and get the settings later. If `backing` is `redis`, changes are \
             written back to Redis, and missing entries are looked up there; a cluster without Redis answers 422 \
             `no-backing-store`.""")
-    ResponseEntity<Object> define(
+    ResponseEntity<CacheView> define(
             @Parameter(description = "Any text of 1 to 255 bytes, percent-encoded", example = "users") @PathVariable
                     String cache,
             @Parameter(description = "The ETag that the cache must have")
@@ -108,7 +108,7 @@ class CacheController {
         return switch (mutation.submit(command, CacheCatalogResult.class)) {
             case Defined defined ->
                 defined(new CacheDefinition(name, command.settings(), defined.birth(), defined.version()), defined);
-            case Refused(var reason) -> mutation.refuse(CacheProblems.refused(name, reason));
+            case Refused(var reason) -> throw mutation.refuse(CacheProblems.refused(name, reason));
             case Deleted deleted -> throw Results.unexpected(deleted);
         };
     }
@@ -122,7 +122,7 @@ class CacheController {
             Existing entries keep their lifetimes.""")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             content = @Content(schema = @Schema(implementation = SettingsPatches.Body.class)))
-    ResponseEntity<Object> patch(
+    ResponseEntity<CacheView> patch(
             @PathVariable String cache,
             @Parameter(description = "The ETag to patch; by default the current settings")
                     @RequestHeader(name = HttpHeaders.IF_MATCH, required = false)
@@ -146,12 +146,12 @@ class CacheController {
         return switch (result) {
             // The result may be a replay, so only the catalog knows which settings belong to a version.
             case Defined defined -> defined(cacheRouter.current(name), defined);
-            case Refused(var reason) -> mutation.refuse(CacheProblems.refused(name, reason));
+            case Refused(var reason) -> throw mutation.refuse(CacheProblems.refused(name, reason));
             case Deleted deleted -> throw Results.unexpected(deleted);
         };
     }
 
-    private ResponseEntity<Object> defined(CacheDefinition cache, Defined defined) {
+    private ResponseEntity<CacheView> defined(CacheDefinition cache, Defined defined) {
         var pending = cacheRouter.forEachGroup(group -> {
             cacheRouter.configure(cache, group);
             if (!defined.created()) {
@@ -179,7 +179,7 @@ class CacheController {
     @Operation(operationId = "deleteCache", summary = "Delete a cache and its entries", description = """
             A cache that is created later under the same name is a new one and starts empty. A writer can delete \
             only the caches that its principal has created.""")
-    ResponseEntity<Object> delete(
+    DeletedView delete(
             @PathVariable String cache,
             @Parameter(description = "The ETag that the cache must have")
                     @RequestHeader(name = HttpHeaders.IF_MATCH, required = false)
@@ -198,9 +198,9 @@ class CacheController {
                     cacheRouter.drop(name, birth, group);
                     return true;
                 });
-                yield ResponseEntity.ok(new DeletedView(cache, "DELETED", pending));
+                yield new DeletedView(cache, "DELETED", pending);
             }
-            case Refused(var reason) -> mutation.refuse(CacheProblems.refused(name, reason));
+            case Refused(var reason) -> throw mutation.refuse(CacheProblems.refused(name, reason));
             case Defined defined -> throw Results.unexpected(defined);
         };
     }
@@ -208,7 +208,7 @@ class CacheController {
     @GetMapping("/{cache}")
     @Operation(operationId = "getCache", summary = "Get the settings of a cache", description = """
             Linearizable on every node. For its size and counters, see `stats`.""")
-    ResponseEntity<Object> get(@PathVariable String cache) {
+    ResponseEntity<CacheView> get(@PathVariable String cache) {
         var found = cacheRouter.current(name(cache));
         return ResponseEntity.ok().eTag(WriteOptions.etag(found.version())).body(CacheView.of(found, null));
     }

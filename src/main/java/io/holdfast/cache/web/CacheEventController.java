@@ -2,6 +2,7 @@ package io.holdfast.cache.web;
 
 import io.holdfast.cache.service.CacheRouter;
 import io.holdfast.web.Api;
+import io.holdfast.web.event.EventReader.EventsView;
 import io.holdfast.web.event.ResourceEvents;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -39,7 +40,7 @@ class CacheEventController {
             position for each group, so it is valid only for this feed, but on any node. Events of one group are in \
             the order in which they were applied; there is no order between groups.""")
     @Nullable
-    ResponseEntity<Object> list(
+    ResponseEntity<EventsView> list(
             @PathVariable String cache,
             @Parameter(description = "The event id to resume after, or `oldest` for the oldest retained event")
                     @RequestParam(required = false)

@@ -10,11 +10,13 @@ import io.holdfast.cache.service.CacheRouter;
 import io.holdfast.cache.service.EntryReader;
 import io.holdfast.cache.service.ReadCounters;
 import io.holdfast.cache.service.ValueCompression;
+import io.holdfast.cache.web.CacheResponses.WrittenView;
 import io.holdfast.web.Api;
 import io.holdfast.web.Precondition;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.openapi.ResponseSchema;
 import io.holdfast.web.routing.DataGroupMutation;
 import io.holdfast.web.routing.JsonInput;
 import io.swagger.v3.oas.annotations.Operation;
@@ -90,8 +92,9 @@ class EntryController {
             name = HttpHeaders.IF_NONE_MATCH,
             in = ParameterIn.HEADER,
             description = "The ETag that the client has: 304 if it is still current")
+    @ResponseSchema(ValueBody.class)
     @Nullable
-    ResponseEntity<Object> get(
+    ResponseEntity<Void> get(
             @PathVariable String cache,
             @Parameter(description = "The key: up to 512 bytes, percent-encoded", example = "alice") @PathVariable
                     String key,
@@ -173,7 +176,7 @@ class EntryController {
     @RequestBody(
             description = "The value: any content",
             content = @Content(mediaType = "application/json", schema = @Schema(implementation = ValueBody.class)))
-    ResponseEntity<Object> put(
+    ResponseEntity<WrittenView> put(
             @PathVariable String cache,
             @Parameter(description = "The key: up to 512 bytes, percent-encoded", example = "alice") @PathVariable
                     String key,
@@ -212,7 +215,7 @@ class EntryController {
     @Operation(operationId = "deleteCacheEntry", summary = "Delete an entry", description = """
             Afterwards, no node returns the entry. Succeeds even if the entry did not exist. Fill leases for the key \
             are invalidated. With `If-Match`, only that version is deleted.""")
-    ResponseEntity<Object> delete(
+    ResponseEntity<Void> delete(
             @PathVariable String cache,
             @Parameter(description = "The key", example = "alice") @PathVariable String key,
             @Parameter(description = "The ETag that the entry must have")
@@ -233,7 +236,7 @@ class EntryController {
             in = ParameterIn.HEADER,
             required = true,
             description = "The lease that was returned with the miss")
-    ResponseEntity<Object> returnFill(
+    ResponseEntity<Void> returnFill(
             @PathVariable String cache,
             @Parameter(description = "The key", example = "alice") @PathVariable String key,
             DataGroupMutation mutation) {
@@ -251,7 +254,7 @@ class EntryController {
             in = ParameterIn.HEADER,
             required = true,
             description = "The lease that was returned with the miss")
-    ResponseEntity<Object> renewFill(
+    ResponseEntity<Void> renewFill(
             @PathVariable String cache,
             @Parameter(description = "The key", example = "alice") @PathVariable String key,
             DataGroupMutation mutation) {

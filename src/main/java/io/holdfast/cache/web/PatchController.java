@@ -12,10 +12,13 @@ import io.holdfast.cache.access.ReadResult;
 import io.holdfast.cache.service.CacheProblems;
 import io.holdfast.cache.service.CacheRouter;
 import io.holdfast.cache.service.EntryWriter;
+import io.holdfast.cache.web.CacheResponses.CountView;
+import io.holdfast.cache.web.CacheResponses.WrittenView;
 import io.holdfast.cluster.OverloadedException;
 import io.holdfast.web.JsonMergePatch;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.openapi.ResponseSchema;
 import io.holdfast.web.routing.DataGroupMutation;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -74,7 +77,7 @@ class PatchController {
             if the entry is created.""")
     @NewEntryHeaders
     @ConditionalWrite
-    ResponseEntity<Object> increment(
+    ResponseEntity<CountView> increment(
             @PathVariable String cache,
             @Parameter(description = "The key", example = "hits") @PathVariable String key,
             @Parameter(description = EntryLifetime.TTL_DESCRIPTION, example = "5m")
@@ -111,7 +114,8 @@ class PatchController {
             name = HttpHeaders.IF_MATCH,
             in = ParameterIn.HEADER,
             description = "The ETag that the entry must have, or * for any")
-    ResponseEntity<Object> patch(
+    @ResponseSchema({})
+    ResponseEntity<WrittenView> patch(
             @PathVariable String cache,
             @Parameter(description = "The key", example = "alice") @PathVariable String key,
             DataGroupMutation mutation) {

@@ -7,6 +7,7 @@ import io.holdfast.core.Text;
 import io.holdfast.web.Api;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.openapi.ResponseSchema;
 import io.holdfast.web.routing.DisconnectDetection;
 import io.holdfast.web.routing.PollTimeout;
 import io.swagger.v3.oas.annotations.Operation;
@@ -46,7 +47,8 @@ class PrefixViewController {
             same state when the wait ends. It may skip intermediate states, but never the latest. Each data group is \
             read linearizably; a prefix with a part in braces, such as `{billing}/`, gives one atomic snapshot. The \
             cache must not have a backing store.""")
-    ResponseEntity<Object> view(
+    @ResponseSchema(PrefixViewBodies.Body.class)
+    ResponseEntity<byte[]> view(
             @PathVariable String cache,
             @Parameter(description = "Only keys with this prefix") @RequestParam(defaultValue = "") String prefix,
             @Parameter(description = "The state of the previous view") @RequestParam(required = false) @Nullable

@@ -23,7 +23,6 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -78,8 +77,7 @@ class PurgeController {
             with `soft`, they become stale instead. The cost does not depend on the number of entries. Each data \
             group applies the purge on its own, in one step: after a 503 or 504, repeat the request with the same \
             idempotency key.""")
-    ResponseEntity<Object> purge(
-            @PathVariable String cache, @RequestBody PurgeRequest body, DataGroupMutation mutation) {
+    PurgeView purge(@PathVariable String cache, @RequestBody PurgeRequest body, DataGroupMutation mutation) {
         var tags = RequestInput.elements("tags", body.tags());
         return purged(cacheRouter.cache(cache), tags, body.mode(), mutation);
     }
@@ -87,7 +85,7 @@ class PurgeController {
     @PostMapping("/tags/{tag}/purge")
     @Operation(operationId = "purgeCacheTag", summary = "Purge entries by a single tag", description = """
             Works like `purge` with one tag.""")
-    ResponseEntity<Object> purgeTag(
+    PurgeView purgeTag(
             @PathVariable String cache,
             @Parameter(description = "The tag", example = "people") @PathVariable String tag,
             @Parameter(description = "hard, the default: removes entries; soft: makes them stale")
@@ -98,7 +96,7 @@ class PurgeController {
         return purged(cacheRouter.cache(cache), List.of(tag), mode, mutation);
     }
 
-    private ResponseEntity<Object> purged(
+    private PurgeView purged(
             CacheDefinition cache, List<String> given, @Nullable String text, DataGroupMutation mutation) {
         var tags = EntryTags.read(given);
         var mode = RequestInput.choice("mode", text, Mode.HARD);
@@ -128,13 +126,13 @@ class PurgeController {
     @Operation(operationId = "clearCache", summary = "Clear a cache", description = """
             Removes all entries that were written before this request, on every node. The cost does not depend on \
             the number of entries. Each data group applies this on its own, in one step.""")
-    ResponseEntity<Object> clear(@PathVariable String cache, DataGroupMutation mutation) {
+    PurgeView clear(@PathVariable String cache, DataGroupMutation mutation) {
         var found = cacheRouter.cache(cache);
         return everywhere(
                 new Clear(found.cache()), new PurgeView(cache, List.of(), RequestInput.word(Mode.HARD)), mutation);
     }
 
-    private ResponseEntity<Object> everywhere(CacheCommand command, PurgeView view, DataGroupMutation mutation) {
+    private PurgeView everywhere(CacheCommand command, PurgeView view, DataGroupMutation mutation) {
         mutation.check();
         var dataGroupReplies = cacheRouter.each(
                 cacheRouter.groups(), group -> cacheRouter.submit(mutation, "g" + group, group, command));
@@ -143,12 +141,12 @@ class PurgeController {
         }
         for (var dataGroupReply : dataGroupReplies) {
             if (dataGroupReply.result() instanceof Refused refused) {
-                return mutation.refuse(CacheProblems.refused(view.cache(), refused.reason(), 0));
+                throw mutation.refuse(CacheProblems.refused(view.cache(), refused.reason(), 0));
             }
             if (!(dataGroupReply.result() instanceof CacheResult.Purged)) {
                 throw Results.unexpected(dataGroupReply.result());
             }
         }
-        return ResponseEntity.ok(view);
+        return view;
     }
 }

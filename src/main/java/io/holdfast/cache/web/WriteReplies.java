@@ -22,6 +22,7 @@ import io.holdfast.cache.web.CacheResponses.CountView;
 import io.holdfast.cache.web.CacheResponses.WrittenView;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.core.FeatureMissingException;
+import io.holdfast.web.RefusalException;
 import io.holdfast.web.ResourcePath;
 import io.holdfast.web.Results;
 import io.holdfast.web.routing.DataGroupMutation;
@@ -40,7 +41,7 @@ final class WriteReplies {
         this.writer = writer;
     }
 
-    ResponseEntity<Object> write(CacheKey key, NewEntry newEntry, DataGroupMutation mutation) {
+    ResponseEntity<WrittenView> write(CacheKey key, NewEntry newEntry, DataGroupMutation mutation) {
         long condition = WriteOptions.condition(mutation);
         var fill = WriteOptions.fill(mutation);
         mutation.check();
@@ -60,7 +61,7 @@ final class WriteReplies {
         }
     }
 
-    static ResponseEntity<Object> written(CacheKey key, CacheResult result, DataGroupMutation mutation) {
+    static ResponseEntity<WrittenView> written(CacheKey key, CacheResult result, DataGroupMutation mutation) {
         return switch (result) {
             case Written written
             when written.created() ->
@@ -71,7 +72,7 @@ final class WriteReplies {
                 ResponseEntity.noContent()
                         .eTag(WriteOptions.etag(written.version()))
                         .build();
-            case Refused refused -> refuse(key, refused, mutation);
+            case Refused refused -> throw refuse(key, refused, mutation);
             default -> throw Results.unexpected(result);
         };
     }
@@ -80,35 +81,37 @@ final class WriteReplies {
         return ResourcePath.of("caches", key.cache(), "entries", key.key());
     }
 
-    ResponseEntity<Object> delete(CacheKey key, long condition, DataGroupMutation mutation) {
+    ResponseEntity<Void> delete(CacheKey key, long condition, DataGroupMutation mutation) {
         mutation.check();
         return switch (writer.change(key, "", new Delete(key, condition), mutation)) {
             case Deleted _ -> ResponseEntity.noContent().build();
-            case Refused refused -> refuse(key, refused, mutation);
+            case Refused refused -> throw refuse(key, refused, mutation);
             case CacheResult other -> throw Results.unexpected(other);
         };
     }
 
     /** Succeeds even if the lease has already ended. */
-    ResponseEntity<Object> returnFill(ReturnFill command, DataGroupMutation mutation) {
+    ResponseEntity<Void> returnFill(ReturnFill command, DataGroupMutation mutation) {
         mutation.check();
         return switch (writer.change(command.key(), "", command, mutation)) {
-            case Refused refused when refused.reason() != Reason.FILL_VOID -> refuse(command.key(), refused, mutation);
+            case Refused refused
+            when refused.reason() != Reason.FILL_VOID -> throw refuse(command.key(), refused, mutation);
             default -> ResponseEntity.noContent().build();
         };
     }
 
-    ResponseEntity<Object> renewFill(GrantFill command, FillLease lease, DataGroupMutation mutation) {
+    ResponseEntity<Void> renewFill(GrantFill command, FillLease lease, DataGroupMutation mutation) {
         mutation.check();
         return switch (writer.change(command.key(), "", command, mutation)) {
             case FillGranted granted
             when granted.lease().equals(lease) -> ResponseEntity.noContent().build();
-            case Refused refused when refused.reason() != Reason.FILL_VOID -> refuse(command.key(), refused, mutation);
-            default -> mutation.refuse(CacheProblems.notRenewed());
+            case Refused refused
+            when refused.reason() != Reason.FILL_VOID -> throw refuse(command.key(), refused, mutation);
+            default -> throw mutation.refuse(CacheProblems.notRenewed());
         };
     }
 
-    ResponseEntity<Object> count(Increment command, DataGroupMutation mutation) {
+    ResponseEntity<CountView> count(Increment command, DataGroupMutation mutation) {
         mutation.check();
         return switch (writer.change(command.key(), "", command, mutation)) {
             case Counted counted ->
@@ -116,12 +119,12 @@ final class WriteReplies {
                         .eTag(WriteOptions.etag(counted.version()))
                         .body(new CountView(
                                 command.key().key(), Long.toString(counted.value()), Long.toString(counted.version())));
-            case Refused refused -> refuse(command.key(), refused, mutation);
+            case Refused refused -> throw refuse(command.key(), refused, mutation);
             case CacheResult other -> throw Results.unexpected(other);
         };
     }
 
-    private static ResponseEntity<Object> refuse(CacheKey key, Refused refused, DataGroupMutation mutation) {
+    private static RefusalException refuse(CacheKey key, Refused refused, DataGroupMutation mutation) {
         var problem = CacheProblems.refused(key.key(), refused.reason(), refused.version());
         if (refused.version() > 0) {
             problem.header(HttpHeaders.ETAG, WriteOptions.etag(refused.version()));

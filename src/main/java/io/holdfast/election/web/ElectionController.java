@@ -19,6 +19,7 @@ import io.holdfast.election.web.ElectionRequests.CampaignRequest;
 import io.holdfast.election.web.ElectionRequests.ProclaimRequest;
 import io.holdfast.election.web.ElectionRequests.ResignRequest;
 import io.holdfast.election.web.ElectionRequests.TransferRequest;
+import io.holdfast.election.web.ElectionResponses.CandidacyView;
 import io.holdfast.election.web.ElectionResponses.PageView;
 import io.holdfast.election.web.ElectionResponses.ProclaimedView;
 import io.holdfast.election.web.ElectionResponses.ResignedView;
@@ -82,7 +83,7 @@ class ElectionController {
             a leader. A candidate that is elected after a wait loses the leadership to the next one unless a client \
             polls for it within the `claim` timeout. Without `session`, an implicit session is opened; it ends \
             automatically when it neither leads nor waits.""")
-    ResponseEntity<Object> campaign(
+    ResponseEntity<CandidacyView> campaign(
             @Parameter(description = "Any text of 1 to 255 bytes, percent-encoded", example = "scheduler") @PathVariable
                     String name,
             @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(defaultValue = "30s") String poll,
@@ -110,10 +111,10 @@ class ElectionController {
                 var seen = electionTickets.awaitGrant(ticket, parsed.implicitSession(), timeout);
                 yield electionTickets.answer(seen, parsed.ttlMillis(), mutation::refuse);
             }
-            case Taken _ -> mutation.refuse(problems.taken(election, candidate));
-            case Busy(var ticket) -> mutation.refuse(WaitProblems.busy(candidate, ticket.toString()));
-            case Leads(var term) -> mutation.refuse(ElectionProblems.leadsAlready(candidate, term.toString()));
-            case Refused(var reason) -> mutation.refuse(problems.refused(election, reason));
+            case Taken _ -> throw mutation.refuse(problems.taken(election, candidate));
+            case Busy(var ticket) -> throw mutation.refuse(WaitProblems.busy(candidate, ticket.toString()));
+            case Leads(var term) -> throw mutation.refuse(ElectionProblems.leadsAlready(candidate, term.toString()));
+            case Refused(var reason) -> throw mutation.refuse(problems.refused(election, reason));
             case ElectionResult other -> throw Results.unexpected(other);
         };
     }
@@ -122,14 +123,13 @@ class ElectionController {
     @Operation(operationId = "proclaim", summary = "Change the value of the leader", description = """
             Observers of the election see the new value. A session that no longer leads in this term gets 409 \
             `leadership-lost`.""")
-    ResponseEntity<Object> proclaim(
+    ProclaimedView proclaim(
             @PathVariable String name, @RequestBody ProclaimRequest body, CoordinationMutation mutation) {
         var command = body.parse(election(name));
         return switch (mutation.submit(command, ElectionResult.class)) {
             case Proclaimed _ ->
-                ResponseEntity.ok(
-                        new ProclaimedView(name, "LEADING", command.term().toString(), command.value()));
-            case Refused(var reason) -> mutation.refuse(problems.refused(command.election(), reason));
+                new ProclaimedView(name, "LEADING", command.term().toString(), command.value());
+            case Refused(var reason) -> throw mutation.refuse(problems.refused(command.election(), reason));
             case ElectionResult other -> throw Results.unexpected(other);
         };
     }
@@ -137,12 +137,11 @@ class ElectionController {
     @PostMapping(path = "/{name}/resign", consumes = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "resign", summary = "Resign leadership", description = """
             The first candidate is elected in the same step.""")
-    ResponseEntity<Object> resign(
-            @PathVariable String name, @RequestBody ResignRequest body, CoordinationMutation mutation) {
+    ResignedView resign(@PathVariable String name, @RequestBody ResignRequest body, CoordinationMutation mutation) {
         var command = body.parse(election(name));
         return switch (mutation.submit(command, ElectionResult.class)) {
-            case Resigned _ -> ResponseEntity.ok(new ResignedView(name, "RESIGNED"));
-            case Refused(var reason) -> mutation.refuse(problems.refused(command.election(), reason));
+            case Resigned _ -> new ResignedView(name, "RESIGNED");
+            case Refused(var reason) -> throw mutation.refuse(problems.refused(command.election(), reason));
             case ElectionResult other -> throw Results.unexpected(other);
         };
     }
@@ -152,18 +151,18 @@ class ElectionController {
             Elects the named candidate, regardless of its priority and position; if several share the name, the \
             first is chosen. The new leader must claim the leadership in time, or the first waiting candidate is \
             elected.""")
-    ResponseEntity<Object> transfer(
+    TransferredView transfer(
             @PathVariable String name, @RequestBody TransferRequest body, CoordinationMutation mutation) {
         var command = body.parse(election(name));
         return switch (mutation.submit(command, ElectionResult.class)) {
             case Transferred(var candidate, var term) ->
-                ResponseEntity.ok(new TransferredView(
+                new TransferredView(
                         name,
                         "TRANSFERRED",
                         candidate.name(),
                         candidate.session().toString(),
-                        term.toString()));
-            case Refused(var reason) -> mutation.refuse(problems.refused(command.election(), reason));
+                        term.toString());
+            case Refused(var reason) -> throw mutation.refuse(problems.refused(command.election(), reason));
             case ElectionResult other -> throw Results.unexpected(other);
         };
     }

@@ -20,6 +20,10 @@ final class ElectionResponses {
 
     private ElectionResponses() {}
 
+    /** The state of a candidate: elected or waiting. */
+    @Schema(name = "Candidacy")
+    sealed interface CandidacyView permits WonView, WaitingView {}
+
     /** An election that the candidate won. */
     @Schema(name = "WonElection")
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -38,7 +42,8 @@ final class ElectionResponses {
             Long ttlMillis,
 
             @Schema(description = "The ticket with which the candidate waited") @Nullable
-            String ticket) {
+            String ticket)
+            implements CandidacyView {
 
         /** Takes the session from the result: a repeated request has a new session id, which was never opened. */
         static WonView of(Elected elected, SessionRequest<Campaign> parsed) {
@@ -79,7 +84,8 @@ final class ElectionResponses {
             @Schema(description = "Position among the candidates; 1 is elected next")
             int position,
 
-            @Nullable LeaderView leader) {
+            @Nullable LeaderView leader)
+            implements CandidacyView {
 
         static WaitingView of(ElectionTicketView ticket, long nowMillis) {
             return new WaitingView(

@@ -5,6 +5,7 @@ import io.holdfast.election.ElectionResult;
 import io.holdfast.election.ElectionResult.Reason;
 import io.holdfast.election.ElectionResult.Refused;
 import io.holdfast.election.ElectionResult.Withdrawn;
+import io.holdfast.election.web.ElectionResponses.CandidacyView;
 import io.holdfast.election.web.ElectionResponses.WithdrawnView;
 import io.holdfast.web.Api;
 import io.holdfast.web.RequestInput;
@@ -43,7 +44,7 @@ class ElectionTicketController {
             the leadership has been claimed; if no client polls for it within the `claim` timeout, the next \
             candidate is elected, and the ticket returns 409 `grant-unclaimed`. Polling does not keep the session \
             alive: a client that waits for longer than its session's ttl has to send keepalives.""")
-    ResponseEntity<Object> get(
+    ResponseEntity<CandidacyView> get(
             @PathVariable String name,
             @Parameter(description = "The ticket", example = "43") @PathVariable String ticket,
             @Parameter(description = TicketDocs.WAIT, example = "1s") @RequestParam(defaultValue = "0s") String wait) {
@@ -57,7 +58,7 @@ class ElectionTicketController {
     @DeleteMapping
     @Operation(operationId = "withdrawCandidacy", summary = "Withdraw from an election", description = """
             A candidate that was elected in the meantime resigns, and the response says so.""")
-    ResponseEntity<Object> withdraw(
+    WithdrawnView withdraw(
             @PathVariable String name,
             @Parameter(description = "The ticket", example = "43") @PathVariable String ticket,
             @Parameter(description = "The waiting session", example = "b8d7c6a5f4e3029181706f5e4d3c2b1a") @RequestParam
@@ -68,9 +69,8 @@ class ElectionTicketController {
         electionTickets.requireResource(
                 command.ticket(), found -> found.election().equals(election));
         return switch (mutation.submit(command, ElectionResult.class)) {
-            case Withdrawn(boolean resigned) ->
-                ResponseEntity.ok(new WithdrawnView(ticket, resigned ? "RESIGNED" : "WITHDRAWN"));
-            case Refused(var reason) -> mutation.refuse(WaitProblems.notCancelled(reason == Reason.NOT_OWNER));
+            case Withdrawn(boolean resigned) -> new WithdrawnView(ticket, resigned ? "RESIGNED" : "WITHDRAWN");
+            case Refused(var reason) -> throw mutation.refuse(WaitProblems.notCancelled(reason == Reason.NOT_OWNER));
             case ElectionResult other -> throw Results.unexpected(other);
         };
     }

@@ -13,6 +13,7 @@ import io.holdfast.election.ElectionName;
 import io.holdfast.election.ElectionTicketState;
 import io.holdfast.election.ElectionTicketView;
 import io.holdfast.election.ElectionView;
+import io.holdfast.election.web.ElectionResponses.CandidacyView;
 import io.holdfast.election.web.ElectionResponses.StateView;
 import io.holdfast.election.web.ElectionResponses.WaitingView;
 import io.holdfast.election.web.ElectionResponses.WonView;
@@ -31,7 +32,7 @@ import org.springframework.stereotype.Component;
 
 /** The tickets of elections, and waits for changes of an election. */
 @Component
-final class ElectionTickets extends TicketReplies<ElectionMachine, ElectionTicketView> {
+final class ElectionTickets extends TicketReplies<ElectionMachine, ElectionTicketView, CandidacyView> {
 
     /** The state of an election for an observer that waits for a version greater than {@code after}. */
     private record Observed(ElectionView election, long nowMillis, long after) implements AwaitedTicket {
@@ -109,27 +110,28 @@ final class ElectionTickets extends TicketReplies<ElectionMachine, ElectionTicke
     }
 
     @Override
-    protected ResponseEntity<Object> answer(
+    protected ResponseEntity<CandidacyView> answer(
             ElectionTicketView ticket,
             long nowMillis,
             @Nullable Long ttlMillis,
-            Function<Problem, ResponseEntity<Object>> refuse) {
+            Function<Problem, RuntimeException> refuse) {
         var id = ticket.ticket().toString();
         return switch (ticket.state()) {
             case WAITING -> ResponseEntity.accepted().body(WaitingView.of(ticket, nowMillis));
             case ELECTED, CLAIMED -> {
                 var leader = ticket.leader();
-                yield leader == null
-                        ? refuse.apply(problems.lost(ticket.election()))
-                        : ResponseEntity.ok(WonView.of(ticket, leader, ttlMillis));
+                if (leader == null) {
+                    throw refuse.apply(problems.lost(ticket.election()));
+                }
+                yield ResponseEntity.ok(WonView.of(ticket, leader, ttlMillis));
             }
-            case UNCLAIMED -> refuse.apply(WaitProblems.unclaimed(id));
+            case UNCLAIMED -> throw refuse.apply(WaitProblems.unclaimed(id));
             case TIMED_OUT ->
-                refuse.apply(WaitProblems.timedOut(
+                throw refuse.apply(WaitProblems.timedOut(
                         ticket.election() + " did not become vacant in time; send a new campaign request", id));
-            case WITHDRAWN -> refuse.apply(WaitProblems.cancelled(id));
+            case WITHDRAWN -> throw refuse.apply(WaitProblems.cancelled(id));
             case SESSION_ENDED ->
-                refuse.apply(
+                throw refuse.apply(
                         WaitProblems.sessionEnded(ticket.candidate().session().toString()));
         };
     }

@@ -5,20 +5,10 @@ import static io.holdfast.election.ElectionPrimitive.ELECTIONS;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.election.ElectionMachine;
 import io.holdfast.election.ElectionPrimitive;
-import io.holdfast.election.web.ElectionResponses.PageView;
-import io.holdfast.election.web.ElectionResponses.ProclaimedView;
-import io.holdfast.election.web.ElectionResponses.ResignedView;
 import io.holdfast.election.web.ElectionResponses.SessionCandidacyView;
 import io.holdfast.election.web.ElectionResponses.SessionOfficeView;
-import io.holdfast.election.web.ElectionResponses.StateView;
-import io.holdfast.election.web.ElectionResponses.TransferredView;
-import io.holdfast.election.web.ElectionResponses.WaitingView;
-import io.holdfast.election.web.ElectionResponses.WithdrawnView;
-import io.holdfast.election.web.ElectionResponses.WonView;
 import io.holdfast.web.SessionResources;
 import io.holdfast.web.StateMeters;
-import io.holdfast.web.openapi.ApiDocs;
-import io.holdfast.web.openapi.OperationDocs;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -59,22 +49,6 @@ class ElectionWebConfiguration {
                         .map(SessionCandidacyView::of)
                         .toList(),
                 (elections, session) -> elections.queries().waitCount(session));
-    }
-
-    /** The operations on elections in the OpenAPI document. */
-    @Bean
-    ApiDocs electionDocs() {
-        return ApiDocs.of(
-                ElectionProblems.class,
-                OperationDocs.of("campaign", WonView.class, WaitingView.class).schema("Candidacy"),
-                OperationDocs.of("getCandidacy", WonView.class, WaitingView.class)
-                        .schema("Candidacy"),
-                OperationDocs.of("getElection", StateView.class),
-                OperationDocs.of("listElections", PageView.class),
-                OperationDocs.of("proclaim", ProclaimedView.class),
-                OperationDocs.of("transferLeadership", TransferredView.class),
-                OperationDocs.of("resign", ResignedView.class),
-                OperationDocs.of("withdrawCandidacy", WithdrawnView.class).removes());
     }
 
     @Bean

@@ -60,7 +60,7 @@ class GroupController {
     @Operation(operationId = "joinGroup", summary = "Join a group, or update the member's value", description = """
             The membership ends with its session. Until then the name is taken: another session gets 409 \
             `member-taken`. The same session can update the value, and keeps its position in the order of members.""")
-    ResponseEntity<Object> join(
+    ResponseEntity<JoinedView> join(
             @Parameter(description = "Any text of 1 to 255 bytes, percent-encoded", example = "workers") @PathVariable
                     String group,
             @Parameter(description = "Any text of 1 to 255 bytes, percent-encoded", example = "w1") @PathVariable
@@ -73,7 +73,7 @@ class GroupController {
                 ResponseEntity.created(ResourcePath.of("groups", group)).body(JoinedView.of(command, joined, version));
             case Updated(long joined, long version) -> ResponseEntity.ok(JoinedView.of(command, joined, version));
             case Refused(var reason) ->
-                mutation.refuse(GroupProblems.refused(command.group(), command.member(), reason));
+                throw mutation.refuse(GroupProblems.refused(command.group(), command.member(), reason));
             case MemberGroupResult other -> throw Results.unexpected(other);
         };
     }
@@ -81,7 +81,7 @@ class GroupController {
     @DeleteMapping("/{group}/members/{member}")
     @Operation(operationId = "leaveGroup", summary = "Leave a group", description = """
             Only the session that owns the membership can remove the member. Ending that session also removes it.""")
-    ResponseEntity<Object> leave(
+    LeftView leave(
             @Parameter(description = "The group", example = "workers") @PathVariable String group,
             @Parameter(description = "The member", example = "w1") @PathVariable String member,
             @Parameter(description = "The session that owns the membership", example = SESSION) @RequestParam
@@ -89,9 +89,9 @@ class GroupController {
             CoordinationMutation mutation) {
         var command = new Leave(group(group), member(member), RequestInput.session(session));
         return switch (mutation.submit(command, MemberGroupResult.class)) {
-            case Left(long version) -> ResponseEntity.ok(new LeftView(group, member, "LEFT", Long.toString(version)));
+            case Left(long version) -> new LeftView(group, member, "LEFT", Long.toString(version));
             case Refused(var reason) ->
-                mutation.refuse(GroupProblems.refused(command.group(), command.member(), reason));
+                throw mutation.refuse(GroupProblems.refused(command.group(), command.member(), reason));
             case MemberGroupResult other -> throw Results.unexpected(other);
         };
     }

@@ -5,15 +5,9 @@ import static io.holdfast.group.MemberGroupPrimitive.GROUPS;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.group.MemberGroupMachine;
 import io.holdfast.group.MemberGroupPrimitive;
-import io.holdfast.group.web.GroupResponses.JoinedView;
-import io.holdfast.group.web.GroupResponses.LeftView;
-import io.holdfast.group.web.GroupResponses.PageView;
 import io.holdfast.group.web.GroupResponses.SessionMembershipView;
-import io.holdfast.group.web.GroupResponses.StateView;
 import io.holdfast.web.SessionResources;
 import io.holdfast.web.StateMeters;
-import io.holdfast.web.openapi.ApiDocs;
-import io.holdfast.web.openapi.OperationDocs;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -39,17 +33,6 @@ class GroupWebConfiguration {
                         .map(SessionMembershipView::of)
                         .toList(),
                 MemberGroupMachine::membershipCount);
-    }
-
-    /** The operations on groups in the OpenAPI document. */
-    @Bean
-    ApiDocs groupDocs() {
-        return ApiDocs.of(
-                GroupProblems.class,
-                OperationDocs.of("joinGroup", JoinedView.class),
-                OperationDocs.of("getGroup", StateView.class),
-                OperationDocs.of("listGroups", PageView.class),
-                OperationDocs.of("leaveGroup", LeftView.class).removes());
     }
 
     @Bean

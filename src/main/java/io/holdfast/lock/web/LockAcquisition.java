@@ -17,8 +17,10 @@ import io.holdfast.lock.LockResult.LockUnavailable;
 import io.holdfast.lock.LockResult.Refused;
 import io.holdfast.lock.LockResult.Waiting;
 import io.holdfast.lock.LockTicketState;
+import io.holdfast.lock.web.LockResponses.AcquisitionView;
 import io.holdfast.lock.web.LockResponses.HeldView;
 import io.holdfast.lock.web.MultiLockResponses.HeldAllView;
+import io.holdfast.web.RefusalException;
 import io.holdfast.web.Results;
 import io.holdfast.web.SessionRequest;
 import io.holdfast.web.routing.CoordinationMutation;
@@ -48,7 +50,7 @@ final class LockAcquisition {
      * @param first the first of the locks, which refusals name unless they name another
      * @param timeout how long the request is held while it waits
      */
-    ResponseEntity<Object> execute(
+    ResponseEntity<AcquisitionView> execute(
             CoordinationMutation mutation,
             SessionRequest<? extends LockCommand> asked,
             LockName first,
@@ -58,30 +60,37 @@ final class LockAcquisition {
         boolean inTime = true;
         var before = command instanceof Convert convert ? lockConversion.modeBefore(convert) : null;
         var ttlMillis = asked.ttlMillis();
-        var answer = switch (submit(mutation, asked.implicitSession(), command)) {
-            case Granted granted -> ResponseEntity.<Object>ok(HeldView.of(granted, ttlMillis));
-            case GrantedAll granted -> ResponseEntity.<Object>ok(HeldAllView.of(granted, ttlMillis));
-            case Converted converted -> ResponseEntity.<Object>ok(HeldView.of(converted));
-            case Claimed claimed ->
-                ResponseEntity.<Object>ok(
-                        claimed.grants().size() == 1 ? HeldView.of(heldOnce(claimed), null) : HeldAllView.of(claimed));
-            case Waiting(var ticket) -> {
-                var seen = command instanceof Convert convert
-                        ? lockConversion.awaitGrant(ticket, convert, before, timeout)
-                        : tickets.awaitGrant(ticket, asked.implicitSession(), timeout);
-                inTime = seen.ticket() == null || seen.ticket().ticket().state() != LockTicketState.TIMED_OUT;
-                yield tickets.answer(seen, ttlMillis, mutation::refuse);
-            }
-            case Deadlocked(var ticket, long number) -> mutation.refuse(problems.deadlock(ticket, number));
-            case LockUnavailable held ->
-                mutation.refuse(problems.held(held.lock(), held.delayMillis(), owner(command)));
-            case Busy(var ticket) -> mutation.refuse(LockProblems.busy(ticket));
-            case Refused(var reason, var lock) ->
-                mutation.refuse(problems.refused(lock == null ? first : lock, reason));
-            case LockResult other -> throw Results.unexpected(other);
-        };
-        timer.record(answer.getStatusCode().value(), inTime, System.nanoTime() - start);
-        return answer;
+        try {
+            ResponseEntity<AcquisitionView> answer = switch (submit(mutation, asked.implicitSession(), command)) {
+                case Granted granted -> ResponseEntity.ok(HeldView.of(granted, ttlMillis));
+                case GrantedAll granted -> ResponseEntity.ok(HeldAllView.of(granted, ttlMillis));
+                case Converted converted -> ResponseEntity.ok(HeldView.of(converted));
+                case Claimed claimed ->
+                    ResponseEntity.ok(
+                            claimed.grants().size() == 1
+                                    ? HeldView.of(heldOnce(claimed), null)
+                                    : HeldAllView.of(claimed));
+                case Waiting(var ticket) -> {
+                    var seen = command instanceof Convert convert
+                            ? lockConversion.awaitGrant(ticket, convert, before, timeout)
+                            : tickets.awaitGrant(ticket, asked.implicitSession(), timeout);
+                    inTime = seen.ticket() == null || seen.ticket().ticket().state() != LockTicketState.TIMED_OUT;
+                    yield tickets.answer(seen, ttlMillis, mutation::refuse);
+                }
+                case Deadlocked(var ticket, long number) -> throw mutation.refuse(problems.deadlock(ticket, number));
+                case LockUnavailable held ->
+                    throw mutation.refuse(problems.held(held.lock(), held.delayMillis(), owner(command)));
+                case Busy(var ticket) -> throw mutation.refuse(LockProblems.busy(ticket));
+                case Refused(var reason, var lock) ->
+                    throw mutation.refuse(problems.refused(lock == null ? first : lock, reason));
+                case LockResult other -> throw Results.unexpected(other);
+            };
+            timer.record(answer.getStatusCode().value(), inTime, System.nanoTime() - start);
+            return answer;
+        } catch (RefusalException e) {
+            timer.record(e.problem().type().status(), inTime, System.nanoTime() - start);
+            throw e;
+        }
     }
 
     private LockResult submit(

@@ -12,17 +12,21 @@ import io.holdfast.lock.web.LockRequests.ConvertRequest;
 import io.holdfast.lock.web.LockRequests.ExtendLockRequest;
 import io.holdfast.lock.web.LockRequests.ListRequest;
 import io.holdfast.lock.web.LockRequests.ReleaseLockRequest;
+import io.holdfast.lock.web.LockResponses.AcquisitionView;
 import io.holdfast.lock.web.LockResponses.ExtendedView;
 import io.holdfast.lock.web.LockResponses.FenceView;
+import io.holdfast.lock.web.LockResponses.HeldView;
 import io.holdfast.lock.web.LockResponses.PageView;
 import io.holdfast.lock.web.LockResponses.ReleasedView;
 import io.holdfast.lock.web.LockResponses.StateView;
+import io.holdfast.lock.web.WaitGraphResponses.WaitingView;
 import io.holdfast.web.Api;
 import io.holdfast.web.Page;
 import io.holdfast.web.RandomIds;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.Results;
 import io.holdfast.web.SessionRequest;
+import io.holdfast.web.openapi.ResponseSchema;
 import io.holdfast.web.openapi.TicketDocs;
 import io.holdfast.web.routing.CoordinationMutation;
 import io.holdfast.web.routing.PollTimeout;
@@ -71,7 +75,10 @@ class LockController {
             the holders in turn wait for this owner, gets 409 `deadlock` with the whole cycle. With `strategy` set \
             to `skip`, later requests may overtake it, as readers overtake a writer. Without `session`, an implicit \
             session is opened for `owner`; it ends automatically when it holds nothing and waits for nothing.""")
-    ResponseEntity<Object> acquire(
+    @ResponseSchema(
+            name = "LockAcquisition",
+            value = {HeldView.class, WaitingView.class})
+    ResponseEntity<AcquisitionView> acquire(
             @Parameter(description = "Any text of 1 to 255 bytes, percent-encoded", example = "demo") @PathVariable
                     String name,
             @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(defaultValue = "30s") String poll,
@@ -86,7 +93,10 @@ class LockController {
             A hold is converted to a weaker mode at once, and to a stronger one when no other holder conflicts, ahead \
             of all others that wait for the lock. Until then, and if the conversion fails, the hold stays as it was. A \
             conversion to or from exclusive returns a new token.""")
-    ResponseEntity<Object> convert(
+    @ResponseSchema(
+            name = "LockAcquisition",
+            value = {HeldView.class, WaitingView.class})
+    ResponseEntity<AcquisitionView> convert(
             @PathVariable String name,
             @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(defaultValue = "30s") String poll,
             @RequestBody ConvertRequest body,
@@ -103,12 +113,12 @@ class LockController {
             The token must be the one returned with the grant, so that a late release cannot end the hold of another \
             owner: if the lock was lost in the meantime, the response is 409 `lock-lost` and names the current \
             holder. An owner that acquired the lock several times releases it as many times, or once with `all`.""")
-    ResponseEntity<Object> release(
+    ReleasedView release(
             @PathVariable String name, @RequestBody ReleaseLockRequest body, CoordinationMutation mutation) {
         var command = body.parse(lock(name));
         return switch (mutation.submit(command, LockResult.class)) {
-            case Released(int holdCount) -> ResponseEntity.ok(ReleasedView.of(name, holdCount));
-            case Refused refused -> mutation.refuse(problems.refused(lock(name), refused.reason()));
+            case Released(int holdCount) -> ReleasedView.of(name, holdCount);
+            case Refused refused -> throw mutation.refuse(problems.refused(lock(name), refused.reason()));
             case LockResult other -> throw Results.unexpected(other);
         };
     }
@@ -117,12 +127,11 @@ class LockController {
     @Operation(operationId = "extendLock", summary = "Extend the lease of a hold", description = """
             The new lease is measured from now; an existing lease is never shortened. A hold without a lease gets \
             one.""")
-    ResponseEntity<Object> extend(
-            @PathVariable String name, @RequestBody ExtendLockRequest body, CoordinationMutation mutation) {
+    ExtendedView extend(@PathVariable String name, @RequestBody ExtendLockRequest body, CoordinationMutation mutation) {
         var command = body.parse(lock(name));
         return switch (mutation.submit(command, LockResult.class)) {
-            case Extended(long leaseMillis) -> ResponseEntity.ok(new ExtendedView(name, "HELD", leaseMillis));
-            case Refused refused -> mutation.refuse(problems.refused(lock(name), refused.reason()));
+            case Extended(long leaseMillis) -> new ExtendedView(name, "HELD", leaseMillis);
+            case Refused refused -> throw mutation.refuse(problems.refused(lock(name), refused.reason()));
             case LockResult other -> throw Results.unexpected(other);
         };
     }

@@ -12,6 +12,8 @@ import io.holdfast.lock.LockTicketView;
 import io.holdfast.lock.LockView;
 import io.holdfast.lock.LockWaiter;
 import io.holdfast.lock.Revocation;
+import io.holdfast.lock.web.MultiLockResponses.HeldAllView;
+import io.holdfast.lock.web.WaitGraphResponses.WaitingView;
 import io.holdfast.web.RequestInput;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.ArrayList;
@@ -23,6 +25,10 @@ import org.jspecify.annotations.Nullable;
 final class LockResponses {
 
     private LockResponses() {}
+
+    /** The state of a request for locks: granted or waiting. */
+    @Schema(name = "Ticket")
+    sealed interface AcquisitionView permits HeldView, HeldAllView, WaitingView {}
 
     /** A lock that was granted to the owner. */
     @Schema(name = "HeldLock")
@@ -49,7 +55,8 @@ final class LockResponses {
             Long ttlMillis,
 
             @Schema(description = "The ticket that waited for the lock") @Nullable
-            String ticket) {
+            String ticket)
+            implements AcquisitionView {
 
         static HeldView of(Granted granted, @Nullable Long ttlMillis) {
             return new HeldView(

@@ -6,6 +6,7 @@ import io.holdfast.lock.LockResult.Cancelled;
 import io.holdfast.lock.LockResult.Converted;
 import io.holdfast.lock.LockResult.Reason;
 import io.holdfast.lock.LockResult.Refused;
+import io.holdfast.lock.web.LockResponses.AcquisitionView;
 import io.holdfast.lock.web.LockResponses.CancelledView;
 import io.holdfast.web.Api;
 import io.holdfast.web.Problem;
@@ -45,7 +46,7 @@ class LockTicketController {
             owners. Fetching a grant claims it; a grant not claimed within the `claim` timeout passes to the next \
             waiter. Polling does not keep the session alive: a client that waits for longer than its session's ttl \
             has to send keepalives.""")
-    ResponseEntity<Object> get(
+    ResponseEntity<AcquisitionView> get(
             @Parameter(description = "The ticket", example = "23") @PathVariable String ticket,
             @Parameter(description = TicketDocs.WAIT, example = "1s") @RequestParam(defaultValue = "0s") String wait) {
         return tickets.poll(RequestInput.ticket(ticket), PollTimeout.parse("wait", wait));
@@ -56,16 +57,16 @@ class LockTicketController {
             If the ticket was granted in the meantime, its locks are released, and the response says so. A \
             conversion that was granted in the meantime remains in effect: the response includes the current mode \
             and token of the hold.""")
-    ResponseEntity<Object> cancel(
+    CancelledView cancel(
             @Parameter(description = "The ticket", example = "23") @PathVariable String ticket,
             @Parameter(description = "The waiting session", example = "7f3b0f6c2f7d4d0f9c1a5e8b6d2c4a10") @RequestParam
                     String session,
             CoordinationMutation mutation) {
         var command = new Cancel(RequestInput.ticket(ticket), RequestInput.session(session));
         return switch (mutation.submit(command, LockResult.class)) {
-            case Cancelled(boolean released) -> ResponseEntity.ok(CancelledView.of(ticket, released));
-            case Converted converted -> ResponseEntity.ok(CancelledView.tooLate(ticket, converted));
-            case Refused refusal -> mutation.refuse(refused(refusal.reason()));
+            case Cancelled(boolean released) -> CancelledView.of(ticket, released);
+            case Converted converted -> CancelledView.tooLate(ticket, converted);
+            case Refused refusal -> throw mutation.refuse(refused(refusal.reason()));
             case LockResult other -> throw Results.unexpected(other);
         };
     }

@@ -13,6 +13,7 @@ import io.holdfast.lock.LockMachine;
 import io.holdfast.lock.LockTicketState;
 import io.holdfast.lock.LockTicketView;
 import io.holdfast.lock.WaitEdge;
+import io.holdfast.lock.web.LockResponses.AcquisitionView;
 import io.holdfast.web.Api;
 import io.holdfast.web.Problem;
 import io.holdfast.web.WaitProblems;
@@ -27,7 +28,7 @@ import org.springframework.stereotype.Component;
 
 /** The tickets of locks. */
 @Component
-final class LockTickets extends TicketReplies<LockMachine, LockTickets.TicketExplanation> {
+final class LockTickets extends TicketReplies<LockMachine, LockTickets.TicketExplanation, AcquisitionView> {
 
     /** @param waits the chain of wait-for edges that blocks the ticket */
     record TicketExplanation(LockTicketView ticket, List<WaitEdge> waits) {}
@@ -92,17 +93,17 @@ final class LockTickets extends TicketReplies<LockMachine, LockTickets.TicketExp
     }
 
     @Override
-    protected ResponseEntity<Object> answer(
+    protected ResponseEntity<AcquisitionView> answer(
             TicketExplanation found,
             long nowMillis,
             @Nullable Long ttlMillis,
-            Function<Problem, ResponseEntity<Object>> refuse) {
+            Function<Problem, RuntimeException> refuse) {
         var ticket = found.ticket();
         if (isWaiting(found)) {
             return ResponseEntity.accepted().body(WaitGraphResponses.waiting(ticket, found.waits(), nowMillis, leases));
         }
         if (ticket.holds().size() < ticket.grants().size()) {
-            return refuse.apply(failure(ticket));
+            throw refuse.apply(failure(ticket));
         }
         return ResponseEntity.ok(
                 ticket.holds().size() == 1

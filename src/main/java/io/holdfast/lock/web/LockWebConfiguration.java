@@ -5,27 +5,10 @@ import static io.holdfast.lock.LockPrimitive.LOCKS;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.lock.LockMachine;
 import io.holdfast.lock.LockPrimitive;
-import io.holdfast.lock.web.DeadlockResponses.DeadlocksView;
-import io.holdfast.lock.web.DeadlockResponses.ForcedReleasesView;
-import io.holdfast.lock.web.LockResponses.CancelledView;
-import io.holdfast.lock.web.LockResponses.ExtendedView;
-import io.holdfast.lock.web.LockResponses.FenceView;
-import io.holdfast.lock.web.LockResponses.HeldView;
-import io.holdfast.lock.web.LockResponses.PageView;
-import io.holdfast.lock.web.LockResponses.ReleasedView;
-import io.holdfast.lock.web.LockResponses.RevokedView;
 import io.holdfast.lock.web.LockResponses.SessionHoldView;
 import io.holdfast.lock.web.LockResponses.SessionWaitView;
-import io.holdfast.lock.web.LockResponses.StateView;
-import io.holdfast.lock.web.MultiLockResponses.ExtendedAllView;
-import io.holdfast.lock.web.MultiLockResponses.HeldAllView;
-import io.holdfast.lock.web.MultiLockResponses.ReleasedAllView;
-import io.holdfast.lock.web.WaitGraphResponses.GraphView;
-import io.holdfast.lock.web.WaitGraphResponses.WaitingView;
 import io.holdfast.web.SessionResources;
 import io.holdfast.web.StateMeters;
-import io.holdfast.web.openapi.ApiDocs;
-import io.holdfast.web.openapi.OperationDocs;
 import io.holdfast.web.routing.CurrentTokenCheck;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.context.annotation.Bean;
@@ -72,37 +55,6 @@ class LockWebConfiguration {
                         .map(SessionWaitView::of)
                         .toList(),
                 (locks, session) -> locks.queries().waitCount(session));
-    }
-
-    /** The operations on locks in the OpenAPI document. */
-    @Bean
-    ApiDocs lockDocs() {
-        return ApiDocs.of(
-                LockProblems.class,
-                OperationDocs.of("acquireLock", HeldView.class, WaitingView.class)
-                        .schema("LockAcquisition")
-                        .common(),
-                OperationDocs.of("getTicket", HeldView.class, HeldAllView.class, WaitingView.class)
-                        .schema("Ticket")
-                        .common(),
-                OperationDocs.of("releaseLock", ReleasedView.class).common(),
-                OperationDocs.of("extendLock", ExtendedView.class).common(),
-                OperationDocs.of("getLock", StateView.class).common(),
-                OperationDocs.of("listLocks", PageView.class),
-                OperationDocs.of("convertLock", HeldView.class, WaitingView.class)
-                        .schema("LockAcquisition"),
-                OperationDocs.of("verifyToken", FenceView.class),
-                OperationDocs.of("cancelTicket", CancelledView.class).removes(),
-                OperationDocs.of("acquireLocks", HeldAllView.class, WaitingView.class)
-                        .schema("LocksAcquisition"),
-                OperationDocs.of("extendLocks", ExtendedAllView.class),
-                OperationDocs.of("releaseLocks", ReleasedAllView.class),
-                OperationDocs.of("batchLocks", LockBatchResults.BatchView.class),
-                OperationDocs.of("getWaitGraph", GraphView.class),
-                OperationDocs.of("listDeadlocks", DeadlocksView.class),
-                OperationDocs.of("requestRevoke", RevokedView.class),
-                OperationDocs.of("forceRelease", RevokedView.class).removes(),
-                OperationDocs.of("listForceReleases", ForcedReleasesView.class));
     }
 
     @Bean

@@ -6,11 +6,15 @@ import io.holdfast.lock.LockResult.Refused;
 import io.holdfast.lock.LockResult.Released;
 import io.holdfast.lock.web.LockRequests.AcquireAllRequest;
 import io.holdfast.lock.web.LockRequests.HoldsRequest;
+import io.holdfast.lock.web.LockResponses.AcquisitionView;
 import io.holdfast.lock.web.MultiLockResponses.ExtendedAllView;
+import io.holdfast.lock.web.MultiLockResponses.HeldAllView;
 import io.holdfast.lock.web.MultiLockResponses.ReleasedAllView;
+import io.holdfast.lock.web.WaitGraphResponses.WaitingView;
 import io.holdfast.web.Api;
 import io.holdfast.web.RandomIds;
 import io.holdfast.web.Results;
+import io.holdfast.web.openapi.ResponseSchema;
 import io.holdfast.web.openapi.TicketDocs;
 import io.holdfast.web.routing.CoordinationMutation;
 import io.holdfast.web.routing.PollTimeout;
@@ -49,7 +53,10 @@ class MultiLockController {
             `strategy` set to `skip`, they may overtake it, so that it keeps no lock idle, but may starve. The \
             response includes a token for each lock; a lock that is already held in shared mode keeps the token of \
             its current holders.""")
-    ResponseEntity<Object> acquire(
+    @ResponseSchema(
+            name = "LocksAcquisition",
+            value = {HeldAllView.class, WaitingView.class})
+    ResponseEntity<AcquisitionView> acquire(
             @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(defaultValue = "30s") String poll,
             @RequestBody AcquireAllRequest body,
             CoordinationMutation mutation) {
@@ -66,16 +73,16 @@ class MultiLockController {
     @Operation(operationId = "releaseLocks", summary = "Release several locks, all or none", description = """
             All locks are released in one step. If one of them is not held under its token, none is released, and \
             the response names it.""")
-    ResponseEntity<Object> release(@RequestBody HoldsRequest body, CoordinationMutation mutation) {
+    ReleasedAllView release(@RequestBody HoldsRequest body, CoordinationMutation mutation) {
         var command = body.release();
         mutation.admit(
                 "lock",
                 command.holdRefs().stream().map(holdRef -> holdRef.lock().value()));
         var first = command.holdRefs().getFirst().lock();
         return switch (mutation.submit(command, LockResult.class)) {
-            case Released(int holdCount) -> ResponseEntity.ok(ReleasedAllView.of(holdCount));
+            case Released(int holdCount) -> ReleasedAllView.of(holdCount);
             case Refused(var reason, var lock) ->
-                mutation.refuse(problems.refused(lock == null ? first : lock, reason));
+                throw mutation.refuse(problems.refused(lock == null ? first : lock, reason));
             case LockResult other -> throw Results.unexpected(other);
         };
     }
@@ -86,16 +93,16 @@ class MultiLockController {
             summary = "Extend the leases of several holds, all or none",
             description = """
             The new lease is measured from now; an existing lease is never shortened.""")
-    ResponseEntity<Object> extend(@RequestBody HoldsRequest body, CoordinationMutation mutation) {
+    ExtendedAllView extend(@RequestBody HoldsRequest body, CoordinationMutation mutation) {
         var command = body.extend();
         mutation.admit(
                 "lock",
                 command.holdRefs().stream().map(holdRef -> holdRef.lock().value()));
         var first = command.holdRefs().getFirst().lock();
         return switch (mutation.submit(command, LockResult.class)) {
-            case Extended(long leaseMillis) -> ResponseEntity.ok(new ExtendedAllView("HELD", leaseMillis));
+            case Extended(long leaseMillis) -> new ExtendedAllView("HELD", leaseMillis);
             case Refused(var reason, var lock) ->
-                mutation.refuse(problems.refused(lock == null ? first : lock, reason));
+                throw mutation.refuse(problems.refused(lock == null ? first : lock, reason));
             case LockResult other -> throw Results.unexpected(other);
         };
     }

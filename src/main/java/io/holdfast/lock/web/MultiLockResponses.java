@@ -6,6 +6,7 @@ import io.holdfast.lock.LockMode;
 import io.holdfast.lock.LockResult.Claimed;
 import io.holdfast.lock.LockResult.GrantedAll;
 import io.holdfast.lock.LockTicketView;
+import io.holdfast.lock.web.LockResponses.AcquisitionView;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +55,8 @@ final class MultiLockResponses {
             Long ttlMillis,
 
             @Schema(description = "The ticket that waited for the locks") @Nullable
-            String ticket) {
+            String ticket)
+            implements AcquisitionView {
 
         static HeldAllView of(GrantedAll granted, @Nullable Long ttlMillis) {
             return new HeldAllView(

@@ -20,7 +20,6 @@ import io.holdfast.web.routing.CoordinationMutation;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -46,12 +45,12 @@ class RevokeController {
     @Operation(operationId = "requestRevoke", summary = "Ask the holders to release a lock", description = """
             The holders see the request in the state of the lock, and as an event. With `force`, the remaining holds \
             are force-released when the `grace` period ends.""")
-    ResponseEntity<Object> requestRevoke(
+    RevokedView requestRevoke(
             @PathVariable String name, @RequestBody RevokeRequest body, CoordinationMutation mutation) {
         var lock = lock(name);
         return switch (mutation.submit(body.parse(lock), LockResult.class)) {
-            case RevokeRequested(int holders) -> ResponseEntity.ok(new RevokedView(name, "REVOKE_REQUESTED", holders));
-            case Refused refused -> mutation.refuse(problems.refused(lock, refused.reason()));
+            case RevokeRequested(int holders) -> new RevokedView(name, "REVOKE_REQUESTED", holders);
+            case Refused refused -> throw mutation.refuse(problems.refused(lock, refused.reason()));
             case LockResult other -> throw Results.unexpected(other);
         };
     }
@@ -61,12 +60,12 @@ class RevokeController {
             For operators: the holders cannot object and may not notice immediately. Resources that check fencing \
             tokens remain safe, because the next holder has a greater token; for other resources, keep the lock \
             unavailable for a while with `lockDelay`. Each forced release is recorded with its reason.""")
-    ResponseEntity<Object> forceRelease(
+    RevokedView forceRelease(
             @PathVariable String name, @RequestBody ForceReleaseRequest body, CoordinationMutation mutation) {
         var lock = lock(name);
         return switch (mutation.submit(body.parse(lock), LockResult.class)) {
-            case ForceReleased(int holders) -> ResponseEntity.ok(new RevokedView(name, "FORCE_RELEASED", holders));
-            case Refused refused -> mutation.refuse(problems.refused(lock, refused.reason()));
+            case ForceReleased(int holders) -> new RevokedView(name, "FORCE_RELEASED", holders);
+            case Refused refused -> throw mutation.refuse(problems.refused(lock, refused.reason()));
             case LockResult other -> throw Results.unexpected(other);
         };
     }

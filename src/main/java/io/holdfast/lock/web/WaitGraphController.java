@@ -14,6 +14,7 @@ import io.holdfast.web.Api;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.WaitProblems;
+import io.holdfast.web.openapi.ResponseSchema;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -54,7 +55,8 @@ class WaitGraphController {
             `ticket`, it shows only why that ticket waits: the chain of links from its owner to an owner that is not \
             waiting, with the time until that owner's lease and session end. Unlike `/tickets/{ticket}`, this does \
             not claim a grant.""")
-    ResponseEntity<Object> waitGraph(
+    @ResponseSchema(GraphView.class)
+    ResponseEntity<?> waitGraph(
             @Parameter(description = "Only waits for locks whose name starts with this prefix")
                     @RequestParam(required = false)
                     @Nullable
@@ -100,7 +102,7 @@ class WaitGraphController {
         return chain;
     }
 
-    private static ResponseEntity<Object> text(String type, String text) {
+    private static ResponseEntity<byte[]> text(String type, String text) {
         return ResponseEntity.ok()
                 .contentType(MediaType.parseMediaType(type))
                 .body(text.getBytes(StandardCharsets.UTF_8));

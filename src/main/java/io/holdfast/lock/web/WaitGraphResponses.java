@@ -9,6 +9,7 @@ import io.holdfast.lock.LockTicketView;
 import io.holdfast.lock.LockWaiter;
 import io.holdfast.lock.WaitChain;
 import io.holdfast.lock.WaitEdge;
+import io.holdfast.lock.web.LockResponses.AcquisitionView;
 import io.holdfast.lock.web.LockResponses.HolderView;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
@@ -47,7 +48,8 @@ final class WaitGraphResponses {
             Long delayRemainingMillis,
 
             @Schema(description = "The chain of blocking owners, ending at an owner that is not waiting")
-            List<LinkView> why) {}
+            List<LinkView> why)
+            implements AcquisitionView {}
 
     /** One of several requested locks. */
     @Schema(name = "WantedLock")

@@ -47,7 +47,7 @@ class NodeController {
             and never votes again; with an empty disk it can join again. Only one node can be removed at a time, and not while \
             another one joins. The request is refused if fewer than three voters would be left, unless it is forced, and \
             always if no majority of the remaining voters is reachable.""")
-    ResponseEntity<Object> remove(
+    ResponseEntity<RemovalView> remove(
             @Parameter(description = "The node's name", example = "n4") @PathVariable String node,
             @Parameter(description = "Remove the node even if fewer than three voters are left")
                     @RequestParam(defaultValue = "false")
@@ -61,7 +61,7 @@ class NodeController {
         return switch (mutation.submit(command, NodeResult.class)) {
             case Retiring retiring ->
                 ResponseEntity.status(HttpStatus.ACCEPTED).body(new RemovalView(retiring.node(), "DRAINING"));
-            case Refused(var reason) -> mutation.refuse(NodeRemovalProblems.refused(reason, node));
+            case Refused(var reason) -> throw mutation.refuse(NodeRemovalProblems.refused(reason, node));
             case NodeResult other -> throw new IllegalStateException("unexpected command result: " + other);
         };
     }

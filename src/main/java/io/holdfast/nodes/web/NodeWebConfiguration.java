@@ -6,11 +6,7 @@ import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.MembershipState;
 import io.holdfast.cluster.PeerState;
 import io.holdfast.nodes.NodePrimitive;
-import io.holdfast.nodes.web.NodeController.RemovalView;
-import io.holdfast.nodes.web.PlacementController.PlacementView;
 import io.holdfast.web.RequestInput;
-import io.holdfast.web.openapi.ApiDocs;
-import io.holdfast.web.openapi.OperationDocs;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.context.annotation.Bean;
@@ -22,16 +18,6 @@ class NodeWebConfiguration {
     @Bean
     NodePrimitive nodePrimitive() {
         return NODES;
-    }
-
-    /** The operations on nodes in the OpenAPI document. */
-    @Bean
-    ApiDocs nodeDocs() {
-        return ApiDocs.of(
-                NodeRemovalProblems.class,
-                OperationDocs.of("getPlacement", PlacementView.class),
-                OperationDocs.of("setPlacement", PlacementView.class),
-                OperationDocs.of("removeNode", RemovalView.class).removes());
     }
 
     @Bean

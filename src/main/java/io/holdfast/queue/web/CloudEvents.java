@@ -158,11 +158,12 @@ final class CloudEvents {
      * Answers a batch. Senders of CloudEvents check only the status, so it is that of the first rejected event. When the
      * batch is repeated, the accepted events are duplicates.
      */
-    static ResponseEntity<Object> batchResponse(
-            Stream<@Nullable Problem> problems, Object view, List<?> items, DataGroupMutation mutation) {
-        return problems.filter(Objects::nonNull)
-                .findFirst()
-                .map(problem -> mutation.refuse(problem.with("messages", items)))
-                .orElseGet(() -> ResponseEntity.ok(view));
+    static <T> ResponseEntity<T> batchResponse(
+            Stream<@Nullable Problem> problems, T view, List<?> items, DataGroupMutation mutation) {
+        var problem = problems.filter(Objects::nonNull).findFirst();
+        if (problem.isPresent()) {
+            throw mutation.refuse(problem.get().with("messages", items));
+        }
+        return ResponseEntity.ok(view);
     }
 }

@@ -6,6 +6,7 @@ import io.holdfast.queue.web.MessageResponses.BatchView;
 import io.holdfast.queue.web.MessageResponses.SentView;
 import io.holdfast.web.Api;
 import io.holdfast.web.ResourcePath;
+import io.holdfast.web.openapi.ResponseSchema;
 import io.holdfast.web.routing.DataGroupMutation;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -53,7 +54,8 @@ class MessageController {
     @RequestBody(
             description = "The message body, in any format",
             content = @Content(mediaType = "application/json", schema = @Schema(implementation = MessageBody.class)))
-    ResponseEntity<Object> send(
+    @ResponseSchema(SentView.class)
+    ResponseEntity<?> send(
             @PathVariable String queue, @Parameter(hidden = true) SendOptions.Query query, DataGroupMutation mutation) {
         var found = shardRouter.queue(queue);
         if (MessageParser.isEventBatch(mutation, query)) {
@@ -65,7 +67,7 @@ class MessageController {
         var sendResult = messageSender.send(found, messageParser.one(mutation, query), mutation);
         var problem = sendResult.problem();
         if (problem != null) {
-            return mutation.refuse(problem);
+            throw mutation.refuse(problem);
         }
         var location = ResourcePath.of("queues", queue, "messages", String.valueOf(sendResult.id()));
         var answer = sendResult.duplicate() ? ResponseEntity.ok() : ResponseEntity.status(201);
@@ -84,8 +86,8 @@ class MessageController {
                     @Content(
                             mediaType = "application/json",
                             schema = @Schema(implementation = MessageParser.BatchRequest.class)))
-    ResponseEntity<Object> sendAll(@PathVariable String queue, DataGroupMutation mutation) {
+    BatchView sendAll(@PathVariable String queue, DataGroupMutation mutation) {
         var found = shardRouter.queue(queue);
-        return ResponseEntity.ok(BatchView.of(messageSender.sendAll(found, messageParser.many(mutation), mutation)));
+        return BatchView.of(messageSender.sendAll(found, messageParser.many(mutation), mutation));
     }
 }

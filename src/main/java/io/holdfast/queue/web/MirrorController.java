@@ -48,7 +48,7 @@ class MirrorController {
             settings and the messages that were in the mirror, with counters at zero; versions and fencing tokens \
             continue far above all earlier ones. The restore runs in the background; `GET /mirror` at the same node \
             shows its progress. If it ends early, start it again: it continues where it stopped.""")
-    ResponseEntity<Object> restore() {
+    ResponseEntity<MirrorView> restore() {
         return answer(HttpStatus.ACCEPTED, queueMirrorControl.restore());
     }
 
@@ -56,11 +56,11 @@ class MirrorController {
     @Operation(operationId = "discardMirror", summary = "Discard the queues of another cluster", description = """
             Deletes the other cluster's queues from the mirror and starts mirroring this cluster. The queues of this \
             cluster are never discarded.""")
-    ResponseEntity<Object> discard() {
+    ResponseEntity<MirrorView> discard() {
         return answer(HttpStatus.OK, queueMirrorControl.discard());
     }
 
-    private ResponseEntity<Object> answer(HttpStatus status, @Nullable Refusal refusal) {
+    private ResponseEntity<MirrorView> answer(HttpStatus status, @Nullable Refusal refusal) {
         if (refusal != null) {
             throw new ProblemException(QueueProblems.refused(refusal));
         }

@@ -30,7 +30,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PatchMapping;
@@ -173,7 +172,7 @@ class PeekController {
     @Operation(operationId = "cancelMessage", summary = "Cancel a message", description = """
             Deletes a message that is ready, delayed or dead. A message in flight can only be settled, with its \
             receipt: 409 `message-in-flight`.""")
-    ResponseEntity<Object> cancel(
+    StateView cancel(
             @PathVariable String queue,
             @Parameter(description = "The message", example = QueueExamples.LATER) @PathVariable String id,
             DataGroupMutation mutation) {
@@ -188,7 +187,7 @@ class PeekController {
             Changes the delay or the priority of a message that is ready or delayed. A `delay` of `0s` makes it \
             ready now. A message of an ordered group keeps its place, and has no priority. \
             A message that is in flight or dead is not changed.""")
-    ResponseEntity<Object> reschedule(
+    StateView reschedule(
             @PathVariable String queue,
             @Parameter(description = "The message", example = QueueExamples.LATER) @PathVariable String id,
             @RequestBody RescheduleRequest body,
@@ -210,7 +209,7 @@ class PeekController {
         return decide(definition, message, command, "RESCHEDULED", mutation);
     }
 
-    private ResponseEntity<Object> decide(
+    private StateView decide(
             QueueDefinition queue, MessageId message, QueueCommand command, String done, DataGroupMutation mutation) {
         mutation.check();
         var dataGroupReply = shardRouter.submit(queue, mutation, "", command);
@@ -218,12 +217,12 @@ class PeekController {
             mutation.replayed();
         }
         if (dataGroupReply.result() instanceof Refused(var reason)) {
-            return mutation.refuse(
+            throw mutation.refuse(
                     reason == Reason.NO_MESSAGE
                             ? QueueProblems.unknownMessage(message)
                             : QueueProblems.refused(command.shard().queue(), reason));
         }
-        return ResponseEntity.ok(new StateView(message.toString(), done));
+        return new StateView(message.toString(), done);
     }
 
     private static Shard shard(QueueDefinition found, MessageId message) {

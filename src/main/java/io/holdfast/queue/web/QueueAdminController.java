@@ -28,7 +28,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -160,7 +159,7 @@ class QueueAdminController {
             Messages in flight are deleted only if that state is named, and their receipts become stale. If `more` \
             is true, the time limit was reached: repeat the request under another idempotency key, with the `upTo` \
             of the response, to continue.""")
-    ResponseEntity<Object> purge(
+    PurgedView purge(
             @PathVariable String queue,
             @RequestBody(required = false) @Nullable PurgeRequest body,
             DataGroupMutation mutation) {
@@ -173,7 +172,7 @@ class QueueAdminController {
                 Durations.millis("olderThan", asked.olderThan(), 0),
                 asked.parseUpTo(),
                 mutation);
-        return ResponseEntity.ok(PurgedView.of(queue, purged));
+        return PurgedView.of(queue, purged);
     }
 
     @PostMapping("/pause")
@@ -181,7 +180,7 @@ class QueueAdminController {
             Stops sending, receiving or both: such requests get 409 `queue-paused`. Messages in flight can still be \
             settled. A direction that the request omits keeps its state. With `group`, only that message group \
             is paused, and receives return the messages of the others.""")
-    ResponseEntity<Object> pause(
+    PauseView pause(
             @PathVariable String queue,
             @RequestBody(required = false) @Nullable PauseRequest body,
             DataGroupMutation mutation) {
@@ -192,7 +191,7 @@ class QueueAdminController {
     @PostMapping("/resume")
     @Operation(operationId = "resumeQueue", summary = "Resume a queue", description = """
             Allows sending and receiving again. If the queue is not paused, nothing changes.""")
-    ResponseEntity<Object> resume(
+    PauseView resume(
             @PathVariable String queue,
             @RequestBody(required = false) @Nullable ResumeRequest body,
             DataGroupMutation mutation) {
@@ -200,7 +199,7 @@ class QueueAdminController {
         return paused(shardRouter.queue(queue), new PauseRequest(false, false, null, group), mutation);
     }
 
-    private ResponseEntity<Object> paused(QueueDefinition queue, PauseRequest asked, DataGroupMutation mutation) {
+    private PauseView paused(QueueDefinition queue, PauseRequest asked, DataGroupMutation mutation) {
         mutation.check();
         var directions = directions(queue, asked);
         var group = SendOptions.group(asked.group());
@@ -212,7 +211,7 @@ class QueueAdminController {
                 command -> shardRouter.submit(
                         queue, mutation, "p" + command.shard().number(), command));
         if (dataGroupReplies.getFirst().result() instanceof QueueResult.Refused(var reason)) {
-            return mutation.refuse(QueueProblems.refused(queue.queue(), reason));
+            throw mutation.refuse(QueueProblems.refused(queue.queue(), reason));
         }
         var first = Results.expect(dataGroupReplies.getFirst().result(), QueueResult.Paused.class);
         if (dataGroupReplies.stream().allMatch(dataGroupReply -> dataGroupReply.replayed())) {
@@ -226,12 +225,8 @@ class QueueAdminController {
         if (asked.hasZeroDuration() && (first.sending() || first.receiving())) {
             warnings.add("a \"for\" of 0 means unlimited, so the pause lasts until it is resumed");
         }
-        return ResponseEntity.ok(new PauseView(
-                queue.queue().value(),
-                group,
-                first.sending(),
-                first.receiving(),
-                warnings.isEmpty() ? null : warnings));
+        return new PauseView(
+                queue.queue().value(), group, first.sending(), first.receiving(), warnings.isEmpty() ? null : warnings);
     }
 
     /** During an upgrade, the older command that sets both directions is used if it has the same effect. */

@@ -67,7 +67,7 @@ class QueueController {
             the ETag of an earlier response it only updates that version. All shards get the settings before the \
             response, except those in `pendingShards`, which could not be reached: they get them later, and a new \
             shard accepts no messages until then.""")
-    ResponseEntity<Object> define(
+    ResponseEntity<QueueView> define(
             @Parameter(description = "Any text of 1 to 255 bytes, percent-encoded", example = "jobs") @PathVariable
                     String queue,
             @Parameter(description = "The ETag that the queue must have")
@@ -88,7 +88,7 @@ class QueueController {
         return switch (mutation.submit(command, QueueCatalogResult.class)) {
             case Defined defined ->
                 defined(new QueueDefinition(name, settings, defined.birth(), defined.version(), null), defined);
-            case Refused(var reason) -> mutation.refuse(QueueProblems.refused(name, reason));
+            case Refused(var reason) -> throw mutation.refuse(QueueProblems.refused(name, reason));
             case Deleted deleted -> throw Results.unexpected(deleted);
         };
     }
@@ -103,7 +103,7 @@ class QueueController {
             such as `burst`, follows their change.""")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             content = @Content(schema = @Schema(implementation = SettingsPatches.Body.class)))
-    ResponseEntity<Object> patch(
+    ResponseEntity<QueueView> patch(
             @PathVariable String queue,
             @Parameter(description = "The ETag to patch; by default the current settings")
                     @RequestHeader(name = HttpHeaders.IF_MATCH, required = false)
@@ -127,12 +127,12 @@ class QueueController {
         return switch (result) {
             // The result may be a replay, so only the catalog knows which settings belong to a version.
             case Defined defined -> defined(shardRouter.current(name), defined);
-            case Refused(var reason) -> mutation.refuse(QueueProblems.refused(name, reason));
+            case Refused(var reason) -> throw mutation.refuse(QueueProblems.refused(name, reason));
             case Deleted deleted -> throw Results.unexpected(deleted);
         };
     }
 
-    private ResponseEntity<Object> defined(QueueDefinition queue, Defined defined) {
+    private ResponseEntity<QueueView> defined(QueueDefinition queue, Defined defined) {
         var pending = shardRouter.configure(queue);
         if (isDeleted(queue, shardRouter.known(queue.queue())) && isDeleted(queue, shardRouter.find(queue.queue()))) {
             // The queue was deleted meanwhile, or before this retry. Its shards must not get messages.
@@ -167,7 +167,7 @@ class QueueController {
     @Operation(operationId = "deleteQueue", summary = "Delete a queue and its messages", description = """
             Messages are deleted whether they are ready, delayed, in flight or dead. A queue that is created later \
             under the same name is a new queue and starts empty.""")
-    ResponseEntity<Object> delete(
+    DeletedView delete(
             @PathVariable String queue,
             @Parameter(description = "The ETag that the queue must have")
                     @RequestHeader(name = HttpHeaders.IF_MATCH, required = false)
@@ -183,9 +183,9 @@ class QueueController {
         return switch (mutation.submit(command, QueueCatalogResult.class)) {
             case Deleted deleted -> {
                 shardRouter.drop(name, deleted);
-                yield ResponseEntity.ok(new DeletedView(queue, "DELETED"));
+                yield new DeletedView(queue, "DELETED");
             }
-            case Refused(var reason) -> mutation.refuse(QueueProblems.refused(name, reason));
+            case Refused(var reason) -> throw mutation.refuse(QueueProblems.refused(name, reason));
             case Defined defined -> throw Results.unexpected(defined);
         };
     }
@@ -193,7 +193,7 @@ class QueueController {
     @GetMapping("/{queue}")
     @Operation(operationId = "getQueue", summary = "Get the settings of a queue", description = """
             Linearizable on every node. For its messages and counters see `stats`.""")
-    ResponseEntity<Object> get(@PathVariable String queue) {
+    ResponseEntity<QueueView> get(@PathVariable String queue) {
         var found = shardRouter.current(name(queue));
         return ResponseEntity.ok().eTag(etag(found)).body(QueueView.of(found, null));
     }

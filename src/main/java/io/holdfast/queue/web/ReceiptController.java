@@ -50,14 +50,15 @@ class ReceiptController {
     @Operation(operationId = "acknowledgeMessage", summary = "Acknowledge a message", description = """
             Marks the message as processed and deletes it. Returns 204, even if this receipt has already \
             acknowledged it; 410 `stale-receipt` if the receipt is not the current one any more.""")
-    ResponseEntity<Object> acknowledge(
+    ResponseEntity<Void> acknowledge(
             @PathVariable String queue,
             @Parameter(description = "The receipt returned with the message", example = QueueExamples.RECEIPT)
                     @PathVariable
                     String receipt,
             DataGroupMutation mutation) {
         var decision = Decision.of(MessageReceipt.parse(receipt), Verdict.ACK, Settlement.BY_QUEUE, null);
-        return settled(queue, decision, mutation, ResponseEntity.noContent().build());
+        settle(queue, decision, mutation);
+        return ResponseEntity.noContent().build();
     }
 
     @PatchMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
@@ -65,7 +66,7 @@ class ReceiptController {
             Hides the message from other consumers for `visibility` from now. The timeout is never shortened. \
             `Prefer: start` reports that the processing of a prefetched message begins: from then on, its timeout \
             counts as a failure.""")
-    ResponseEntity<Object> extend(
+    ReceiptView extend(
             @PathVariable String queue,
             @Parameter(description = "The receipt returned with the message", example = QueueExamples.RECEIPT)
                     @PathVariable
@@ -79,7 +80,7 @@ class ReceiptController {
     @Operation(operationId = "failMessage", summary = "Report that a message failed", description = """
             The message returns to the queue after `delay`, or after the queue's back-off. After as many failures as the \
             queue allows it becomes a dead letter.""")
-    ResponseEntity<Object> fail(
+    ReceiptView fail(
             @PathVariable String queue,
             @Parameter(description = "The receipt returned with the message", example = QueueExamples.FAILED)
                     @PathVariable
@@ -92,7 +93,7 @@ class ReceiptController {
     @PostMapping("/release")
     @Operation(operationId = "releaseMessage", summary = "Release a message", description = """
             Returns the message to the queue immediately, or after `delay`. This does not count as a failure.""")
-    ResponseEntity<Object> release(
+    ReceiptView release(
             @PathVariable String queue,
             @Parameter(description = "The receipt returned with the message", example = QueueExamples.RELEASED)
                     @PathVariable
@@ -105,7 +106,7 @@ class ReceiptController {
     @PostMapping("/dead")
     @Operation(operationId = "buryMessage", summary = "Make a message a dead letter", description = """
             The message is kept with the reason and not delivered, until it is redriven, cancelled or purged.""")
-    ResponseEntity<Object> bury(
+    ReceiptView bury(
             @PathVariable String queue,
             @Parameter(description = "The receipt returned with the message", example = QueueExamples.BURIED)
                     @PathVariable
@@ -115,19 +116,18 @@ class ReceiptController {
         return settled(queue, receipt, (body == null ? DeadRequest.DEFAULT : body).parse(receipt), mutation);
     }
 
-    private ResponseEntity<Object> settled(
-            String queue, String receipt, Decision decision, DataGroupMutation mutation) {
+    private ReceiptView settled(String queue, String receipt, Decision decision, DataGroupMutation mutation) {
         var id = new MessageId(decision.receipt().shard(), decision.receipt().message());
         var verdict = RequestInput.word(decision.settlement().verdict());
-        return settled(queue, decision, mutation, ResponseEntity.ok(new ReceiptView(id.toString(), receipt, verdict)));
+        settle(queue, decision, mutation);
+        return new ReceiptView(id.toString(), receipt, verdict);
     }
 
-    private ResponseEntity<Object> settled(
-            String queue, Decision decision, DataGroupMutation mutation, ResponseEntity<Object> done) {
+    private void settle(String queue, Decision decision, DataGroupMutation mutation) {
         boolean starts = ConsumerPreferences.of(mutation).start();
         var settled = messageSettler.settle(shardRouter.queue(queue), List.of(decision), starts, null, mutation);
-        return settled.outcomes().getFirst() == Outcome.STALE
-                ? mutation.refuse(QueueProblems.stale(decision.receipt()))
-                : done;
+        if (settled.outcomes().getFirst() == Outcome.STALE) {
+            throw mutation.refuse(QueueProblems.stale(decision.receipt()));
+        }
     }
 }

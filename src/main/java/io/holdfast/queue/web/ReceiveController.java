@@ -8,6 +8,7 @@ import io.holdfast.queue.web.MessageResponses.SettledView;
 import io.holdfast.web.Api;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.openapi.ResponseSchema;
 import io.holdfast.web.routing.DataGroupMutation;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -58,8 +59,9 @@ class ReceiveController {
             `Prefer: retry` returns the messages of an earlier attempt without waiting, and `Prefer: requeue` returns \
             messages to the queue if the client has disconnected. With `Prefer: prefetch`, a message that is not settled \
             in time counts no failure, unless it was extended with `Prefer: start`.""")
+    @ResponseSchema(ReceivedPageView.class)
     @Nullable
-    ResponseEntity<Object> receive(
+    ResponseEntity<Void> receive(
             @PathVariable String queue,
             @Parameter(description = "Whether the response is the body of one message")
                     @RequestParam(required = false)
@@ -121,9 +123,9 @@ class ReceiveController {
             `stale` if the message was delivered again or no longer exists; `invalid` if it is not a receipt of this \
             queue, or has an invalid value. With `receive` the next messages come in the same round trip, and `Prefer` applies as to a \
             receive. `Prefer: start` applies to all `extends`. Up to 100 receipts.""")
+    @ResponseSchema(SettledView.class)
     @Nullable
-    ResponseEntity<Object> settle(
-            @PathVariable String queue, @RequestBody SettleRequest body, DataGroupMutation mutation)
+    ResponseEntity<Void> settle(@PathVariable String queue, @RequestBody SettleRequest body, DataGroupMutation mutation)
             throws IOException {
         var found = shardRouter.queue(queue);
         var named = body.parse(found.settings().shards());

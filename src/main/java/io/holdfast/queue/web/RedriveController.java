@@ -103,7 +103,7 @@ class RedriveController {
             to 0. The redrive runs in the background; the same path shows its progress and cancels it. A queue has \
             one such redrive at a time. A redrive with `ids` is independent of it, and is complete when it returns. \
             It fails only if none of the messages can be redriven.""")
-    ResponseEntity<Object> begin(
+    ResponseEntity<RedriveStartedView> begin(
             @PathVariable String queue,
             @RequestBody(required = false) @Nullable RedriveRequest body,
             DataGroupMutation mutation) {
@@ -119,14 +119,14 @@ class RedriveController {
         var commands =
                 of.stream().map(shard -> command(shard, task, asked, of.size())).toList();
         if (tasks(found).keySet().stream().anyMatch(other -> !other.equals(task))) {
-            return mutation.refuse(QueueProblems.refused(found.queue(), Reason.REDRIVE_BUSY));
+            throw mutation.refuse(QueueProblems.refused(found.queue(), Reason.REDRIVE_BUSY));
         }
         for (var dataGroupReply : shardRouter.each(
                 commands,
                 command -> shardRouter.submit(
                         found, mutation, "v" + command.shard().number(), command))) {
             if (dataGroupReply.result() instanceof Refused(var reason)) {
-                return mutation.refuse(QueueProblems.refused(found.queue(), reason));
+                throw mutation.refuse(QueueProblems.refused(found.queue(), reason));
             }
         }
         return ResponseEntity.accepted()
@@ -134,11 +134,11 @@ class RedriveController {
                 .body(new RedriveStartedView(queue, task, "RUNNING", null, null));
     }
 
-    private ResponseEntity<Object> redriveNow(
+    private ResponseEntity<RedriveStartedView> redriveNow(
             QueueDefinition queue, String task, List<MessageId> ids, DataGroupMutation mutation) {
         var skipped = new MessageRedrive(shardRouter).redrive(queue, task, ids, mutation);
         if (skipped.size() == ids.size()) {
-            return mutation.refuse(skipped.getFirst().problem());
+            throw mutation.refuse(skipped.getFirst().problem());
         }
         var views = skipped.stream()
                 .map(each -> new SkippedView(
@@ -224,12 +224,12 @@ class RedriveController {
     @DeleteMapping
     @Operation(operationId = "cancelRedrive", summary = "Cancel a redrive", description = """
             Messages that were already redriven stay in the queue; the others remain dead letters.""")
-    ResponseEntity<Object> cancel(@PathVariable String queue, DataGroupMutation mutation) {
+    RedriveStatusView cancel(@PathVariable String queue, DataGroupMutation mutation) {
         var found = shardRouter.queue(queue);
         mutation.check();
         var tasks = tasks(found);
         if (tasks.isEmpty()) {
-            return mutation.refuse(QueueProblems.refused(found.queue(), Reason.NO_REDRIVE));
+            throw mutation.refuse(QueueProblems.refused(found.queue(), Reason.NO_REDRIVE));
         }
         for (var task : tasks.keySet()) {
             var unused = shardRouter.each(
@@ -238,6 +238,6 @@ class RedriveController {
                             found, mutation, "c" + shard.number() + task, new CancelRedrive(shard, task)));
         }
         var first = tasks.entrySet().iterator().next();
-        return ResponseEntity.ok(RedriveStatusView.of(first.getKey(), first.getValue(), "CANCELLED"));
+        return RedriveStatusView.of(first.getKey(), first.getValue(), "CANCELLED");
     }
 }

@@ -61,7 +61,7 @@ class ScheduleController {
             Enqueues the message once for each occurrence, with the attributes `schedule` and `scheduled-at`. An \
             identical request changes nothing, so every instance of an application can send it at startup. Omitted \
             settings get their defaults, except `paused`. The queue must have one shard, and must not be temporary.""")
-    ResponseEntity<Object> define(
+    ResponseEntity<ScheduleView> define(
             @PathVariable String queue,
             @Parameter(description = "The schedule", example = "nightly") @PathVariable String schedule,
             @Parameter(description = "The ETag that the schedule must have")
@@ -134,7 +134,7 @@ class ScheduleController {
     @PostMapping("/{schedule}/run")
     @Operation(operationId = "runSchedule", summary = "Enqueue the message of a schedule now", description = """
             Obeys `overlap`, works while the schedule is paused, and does not move its occurrences.""")
-    ResponseEntity<Object> run(
+    ResponseEntity<ScheduleRunView> run(
             @PathVariable String queue,
             @Parameter(description = "The schedule", example = "nightly") @PathVariable String schedule,
             DataGroupMutation mutation) {

@@ -10,6 +10,7 @@ import io.holdfast.queue.web.TopicResponses.PublishBatchView;
 import io.holdfast.web.Api;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.openapi.ResponseSchema;
 import io.holdfast.web.routing.DataGroupMutation;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -57,7 +58,8 @@ class TopicController {
                     @Content(
                             mediaType = "application/json",
                             schema = @Schema(implementation = MessageController.MessageBody.class)))
-    ResponseEntity<Object> publish(
+    @ResponseSchema(PublicationView.class)
+    ResponseEntity<?> publish(
             @PathVariable String topic,
             @Parameter(
                             description = "Words separated by dots; by default none, or the type of a CloudEvent",
@@ -81,7 +83,7 @@ class TopicController {
         var result =
                 submit(topic, List.of(message), given, requirement, mutation).getFirst();
         if (result.problem() != null) {
-            return mutation.refuse(result.problem());
+            throw mutation.refuse(result.problem());
         }
         var view = PublicationView.of(result.publication());
         return ResponseEntity.status(view.status()).body(view);
@@ -100,15 +102,14 @@ class TopicController {
                     @Content(
                             mediaType = "application/json",
                             schema = @Schema(implementation = MessageParser.BatchRequest.class)))
-    ResponseEntity<Object> publishAll(
+    PublishBatchView publishAll(
             @PathVariable String topic,
             @Parameter(description = OPTIONAL) @RequestParam(defaultValue = "false") boolean optional,
             @Parameter(description = MANDATORY) @RequestParam(defaultValue = "false") boolean mandatory,
             DataGroupMutation mutation) {
         var requirement = requirement(optional, mandatory);
         var subject = SendOptions.option(mutation, SendOptions.SUBJECT, null);
-        return ResponseEntity.ok(
-                PublishBatchView.of(submit(topic, messageParser.many(mutation), subject, requirement, mutation)));
+        return PublishBatchView.of(submit(topic, messageParser.many(mutation), subject, requirement, mutation));
     }
 
     private static Requirement requirement(boolean optional, boolean mandatory) {

@@ -31,6 +31,7 @@ import io.holdfast.semaphore.web.SemaphoreRequests.AcquirePermitsRequest;
 import io.holdfast.semaphore.web.SemaphoreRequests.DefineSemaphoreRequest;
 import io.holdfast.semaphore.web.SemaphoreRequests.ExtendPermitsRequest;
 import io.holdfast.semaphore.web.SemaphoreRequests.ReleasePermitsRequest;
+import io.holdfast.semaphore.web.SemaphoreResponses.AcquisitionView;
 import io.holdfast.semaphore.web.SemaphoreResponses.DefinedView;
 import io.holdfast.semaphore.web.SemaphoreResponses.ExtendedView;
 import io.holdfast.semaphore.web.SemaphoreResponses.HeldView;
@@ -100,7 +101,7 @@ class SemaphoreController {
             The size is stored on the server, so that all clients agree on it. Shrinking a semaphore does not revoke \
             permits: no new ones are granted until enough have been released. Waiting requests that exceed the new \
             size fail. A drained semaphore grants permits again.""")
-    ResponseEntity<Object> define(
+    ResponseEntity<DefinedView> define(
             @Parameter(description = "Any text of 1 to 255 bytes, percent-encoded", example = "db") @PathVariable
                     String name,
             @Parameter(description = "* if the semaphore must not exist")
@@ -121,7 +122,7 @@ class SemaphoreController {
             when before == 0 ->
                 ResponseEntity.created(ResourcePath.of("semaphores", name)).body(new DefinedView(name, permits, null));
             case Defined(int permits, int before) -> ResponseEntity.ok(new DefinedView(name, permits, before));
-            case Refused(var reason) -> mutation.refuse(problems.refused(command.semaphore(), reason));
+            case Refused(var reason) -> throw mutation.refuse(problems.refused(command.semaphore(), reason));
             case SemaphoreResult other -> throw Results.unexpected(other);
         };
     }
@@ -135,7 +136,7 @@ class SemaphoreController {
             asks again gets further permits. A grant after a wait passes to the next waiters unless a client polls \
             for it within the `claim` timeout. Without `session`, an implicit session is opened for `owner`; it ends \
             automatically when it holds nothing and waits for nothing.""")
-    ResponseEntity<Object> acquire(
+    ResponseEntity<AcquisitionView> acquire(
             @PathVariable String name,
             @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(defaultValue = "30s") String poll,
             @RequestBody AcquirePermitsRequest body,
@@ -160,9 +161,10 @@ class SemaphoreController {
                 var seen = tickets.awaitGrant(ticket, parsed.implicitSession(), timeout);
                 yield tickets.answer(seen, parsed.ttlMillis(), mutation::refuse);
             }
-            case Exhausted _ -> mutation.refuse(problems.exhausted(semaphore, command.permits(), command.owner()));
-            case Busy(var ticket) -> mutation.refuse(SemaphoreProblems.busy(command.owner(), ticket.toString()));
-            case Refused(var reason) -> mutation.refuse(problems.refused(semaphore, reason));
+            case Exhausted _ ->
+                throw mutation.refuse(problems.exhausted(semaphore, command.permits(), command.owner()));
+            case Busy(var ticket) -> throw mutation.refuse(SemaphoreProblems.busy(command.owner(), ticket.toString()));
+            case Refused(var reason) -> throw mutation.refuse(problems.refused(semaphore, reason));
             case SemaphoreResult other -> throw Results.unexpected(other);
         };
     }
@@ -172,7 +174,7 @@ class SemaphoreController {
             Releases all permits of the grant, or as many as `permits` says. The token must be the one returned with \
             the grant, so that a late release cannot end a newer hold: if the permits were lost in the meantime, the \
             response is 409 `permits-lost`.""")
-    ResponseEntity<Object> release(
+    ReleasedView release(
             @PathVariable String name, @RequestBody ReleasePermitsRequest body, CoordinationMutation mutation) {
         var command = body.parse(semaphore(name));
         boolean tooMany = body.permits() != null && isMoreThanHeld(command);
@@ -181,12 +183,12 @@ class SemaphoreController {
                 if (left > 0) {
                     tickets.claimRest(command);
                 }
-                yield ResponseEntity.ok(ReleasedView.of(name, left));
+                yield ReleasedView.of(name, left);
             }
             case Refused(var reason)
             when reason == Reason.UNKNOWN_TICKET ->
-                mutation.refuse(problems.tooManyReleased(command.semaphore(), command.permits()));
-            case Refused(var reason) -> mutation.refuse(problems.refused(command.semaphore(), reason));
+                throw mutation.refuse(problems.tooManyReleased(command.semaphore(), command.permits()));
+            case Refused(var reason) -> throw mutation.refuse(problems.refused(command.semaphore(), reason));
             case SemaphoreResult other -> throw Results.unexpected(other);
         };
     }
@@ -210,12 +212,12 @@ class SemaphoreController {
     @Operation(operationId = "extendPermits", summary = "Extend the lease of a hold", description = """
             The new lease is measured from now; an existing lease is never shortened. A hold without a lease gets \
             one.""")
-    ResponseEntity<Object> extend(
+    ExtendedView extend(
             @PathVariable String name, @RequestBody ExtendPermitsRequest body, CoordinationMutation mutation) {
         var command = body.parse(semaphore(name));
         return switch (mutation.submit(command, SemaphoreResult.class)) {
-            case Extended(long leaseMillis) -> ResponseEntity.ok(new ExtendedView(name, "HELD", leaseMillis));
-            case Refused(var reason) -> mutation.refuse(problems.refused(command.semaphore(), reason));
+            case Extended(long leaseMillis) -> new ExtendedView(name, "HELD", leaseMillis);
+            case Refused(var reason) -> throw mutation.refuse(problems.refused(command.semaphore(), reason));
             case SemaphoreResult other -> throw Results.unexpected(other);
         };
     }
@@ -225,7 +227,7 @@ class SemaphoreController {
             Holders keep their permits until they release or lose them; waiters keep their places, and new requests \
             may join the queue. When `held` has reached 0, nobody uses what the semaphore protects. It grants permits \
             again when it is undrained or resized.""")
-    ResponseEntity<Object> drain(@PathVariable String name, CoordinationMutation mutation) {
+    SwitchedView drain(@PathVariable String name, CoordinationMutation mutation) {
         var semaphore = semaphore(name);
         return switched(semaphore, new Drain(semaphore), mutation);
     }
@@ -234,7 +236,7 @@ class SemaphoreController {
     @Operation(operationId = "undrainSemaphore", summary = "Grant permits again", description = """
             The free permits are granted to the waiters, in their order. If the semaphore is not drained, nothing \
             changes.""")
-    ResponseEntity<Object> undrain(@PathVariable String name, CoordinationMutation mutation) {
+    SwitchedView undrain(@PathVariable String name, CoordinationMutation mutation) {
         var semaphore = semaphore(name);
         return switched(semaphore, new Undrain(semaphore), mutation);
     }
@@ -243,21 +245,20 @@ class SemaphoreController {
     @Operation(operationId = "deleteSemaphore", summary = "Delete a semaphore", description = """
             Refused while the semaphore has holders or waiters. A writer can delete only the semaphores that its \
             principal has created.""")
-    ResponseEntity<Object> delete(@PathVariable String name, CoordinationMutation mutation) {
+    SwitchedView delete(@PathVariable String name, CoordinationMutation mutation) {
         var semaphore = semaphore(name);
         var creator = quotas.creatorToDelete("semaphore", name);
         var command = creator == null ? new Delete(semaphore) : new DeleteOwn(semaphore, creator);
         return switched(semaphore, command, mutation);
     }
 
-    private ResponseEntity<Object> switched(
-            SemaphoreName semaphore, SemaphoreCommand command, CoordinationMutation mutation) {
+    private SwitchedView switched(SemaphoreName semaphore, SemaphoreCommand command, CoordinationMutation mutation) {
         var name = semaphore.value();
         return switch (mutation.submit(command, SemaphoreResult.class)) {
-            case Drained(int held) -> ResponseEntity.ok(new SwitchedView(name, "DRAINED", held));
-            case Undrained _ -> ResponseEntity.ok(new SwitchedView(name, "OPEN", null));
-            case Deleted _ -> ResponseEntity.ok(new SwitchedView(name, "DELETED", null));
-            case Refused(var reason) -> mutation.refuse(problems.refused(semaphore, reason));
+            case Drained(int held) -> new SwitchedView(name, "DRAINED", held);
+            case Undrained _ -> new SwitchedView(name, "OPEN", null);
+            case Deleted _ -> new SwitchedView(name, "DELETED", null);
+            case Refused(var reason) -> throw mutation.refuse(problems.refused(semaphore, reason));
             case SemaphoreResult other -> throw Results.unexpected(other);
         };
     }

@@ -21,6 +21,10 @@ final class SemaphoreResponses {
 
     private SemaphoreResponses() {}
 
+    /** The state of a request for permits: granted or waiting. */
+    @Schema(name = "PermitsAcquisition")
+    sealed interface AcquisitionView permits HeldView, WaitingView {}
+
     /** A semaphore after it was created or resized. */
     @Schema(name = "DefinedSemaphore")
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -65,7 +69,8 @@ final class SemaphoreResponses {
             Long ttlMillis,
 
             @Schema(description = "The ticket that waited for the permits") @Nullable
-            String ticket) {
+            String ticket)
+            implements AcquisitionView {
 
         static HeldView of(Granted granted, @Nullable Long ttlMillis) {
             return new HeldView(
@@ -115,7 +120,8 @@ final class SemaphoreResponses {
             @Schema(description = "How many permits are free now, which are too few for the first waiter")
             int available,
 
-            List<AheadView> ahead) {
+            List<AheadView> ahead)
+            implements AcquisitionView {
 
         static WaitingView of(SemaphoreTicketView ticket) {
             return new WaitingView(

@@ -5,6 +5,7 @@ import io.holdfast.semaphore.SemaphoreResult;
 import io.holdfast.semaphore.SemaphoreResult.Cancelled;
 import io.holdfast.semaphore.SemaphoreResult.Reason;
 import io.holdfast.semaphore.SemaphoreResult.Refused;
+import io.holdfast.semaphore.web.SemaphoreResponses.AcquisitionView;
 import io.holdfast.semaphore.web.SemaphoreResponses.CancelledView;
 import io.holdfast.web.Api;
 import io.holdfast.web.RequestInput;
@@ -43,7 +44,7 @@ class SemaphoreTicketController {
             the grant has been claimed; a grant that no client polls for within the `claim` timeout passes to the \
             next waiters, and the ticket returns 409 `grant-unclaimed`. Polling does not keep the session alive: a \
             client that waits for longer than its session's ttl has to send keepalives.""")
-    ResponseEntity<Object> get(
+    ResponseEntity<AcquisitionView> get(
             @PathVariable String name,
             @Parameter(description = "The ticket", example = "33") @PathVariable String ticket,
             @Parameter(description = TicketDocs.WAIT, example = "1s") @RequestParam(defaultValue = "0s") String wait) {
@@ -57,7 +58,7 @@ class SemaphoreTicketController {
     @DeleteMapping
     @Operation(operationId = "cancelPermitTicket", summary = "Cancel a wait for permits", description = """
             If the ticket was granted in the meantime, its permits are released, and the response says so.""")
-    ResponseEntity<Object> cancel(
+    CancelledView cancel(
             @PathVariable String name,
             @Parameter(description = "The ticket", example = "33") @PathVariable String ticket,
             @Parameter(description = "The waiting session", example = "c4a1d2e3f4051627384950a1b2c3d4e5") @RequestParam
@@ -67,9 +68,8 @@ class SemaphoreTicketController {
         var command = new Cancel(RequestInput.ticket(ticket), RequestInput.session(session));
         tickets.requireResource(command.ticket(), found -> found.semaphore().equals(semaphore));
         return switch (mutation.submit(command, SemaphoreResult.class)) {
-            case Cancelled(boolean released) ->
-                ResponseEntity.ok(new CancelledView(ticket, released ? "RELEASED" : "CANCELLED"));
-            case Refused(var reason) -> mutation.refuse(WaitProblems.notCancelled(reason == Reason.NOT_OWNER));
+            case Cancelled(boolean released) -> new CancelledView(ticket, released ? "RELEASED" : "CANCELLED");
+            case Refused(var reason) -> throw mutation.refuse(WaitProblems.notCancelled(reason == Reason.NOT_OWNER));
             case SemaphoreResult other -> throw Results.unexpected(other);
         };
     }

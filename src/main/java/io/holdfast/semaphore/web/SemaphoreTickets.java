@@ -15,6 +15,7 @@ import io.holdfast.semaphore.SemaphoreHolder;
 import io.holdfast.semaphore.SemaphoreMachine;
 import io.holdfast.semaphore.SemaphoreTicketState;
 import io.holdfast.semaphore.SemaphoreTicketView;
+import io.holdfast.semaphore.web.SemaphoreResponses.AcquisitionView;
 import io.holdfast.semaphore.web.SemaphoreResponses.HeldView;
 import io.holdfast.semaphore.web.SemaphoreResponses.WaitingView;
 import io.holdfast.web.Problem;
@@ -29,7 +30,7 @@ import org.springframework.stereotype.Component;
 
 /** The tickets of semaphores. */
 @Component
-final class SemaphoreTickets extends TicketReplies<SemaphoreMachine, SemaphoreTicketView> {
+final class SemaphoreTickets extends TicketReplies<SemaphoreMachine, SemaphoreTicketView, AcquisitionView> {
 
     private final CoordinationGroup coordinationGroup;
     private final SemaphoreProblems problems;
@@ -80,28 +81,31 @@ final class SemaphoreTickets extends TicketReplies<SemaphoreMachine, SemaphoreTi
     }
 
     @Override
-    protected ResponseEntity<Object> answer(
+    protected ResponseEntity<AcquisitionView> answer(
             SemaphoreTicketView ticket,
             long nowMillis,
             @Nullable Long ttlMillis,
-            Function<Problem, ResponseEntity<Object>> refuse) {
+            Function<Problem, RuntimeException> refuse) {
         var id = ticket.ticket().toString();
         return switch (ticket.state()) {
             case WAITING -> ResponseEntity.accepted().body(WaitingView.of(ticket));
             case GRANTED, CLAIMED -> {
                 var hold = ticket.hold();
-                yield hold == null
-                        ? refuse.apply(problems.lost(ticket.semaphore()))
-                        : ResponseEntity.ok(HeldView.of(ticket, hold, nowMillis, ttlMillis));
+                if (hold == null) {
+                    throw refuse.apply(problems.lost(ticket.semaphore()));
+                }
+                yield ResponseEntity.ok(HeldView.of(ticket, hold, nowMillis, ttlMillis));
             }
-            case UNCLAIMED -> refuse.apply(WaitProblems.unclaimed(id));
+            case UNCLAIMED -> throw refuse.apply(WaitProblems.unclaimed(id));
             case TIMED_OUT ->
-                refuse.apply(WaitProblems.timedOut(
+                throw refuse.apply(WaitProblems.timedOut(
                         ticket.semaphore() + " did not have enough permits in time; send a new acquire request", id));
-            case CANCELLED -> refuse.apply(WaitProblems.cancelled(id));
+            case CANCELLED -> throw refuse.apply(WaitProblems.cancelled(id));
             case SESSION_ENDED ->
-                refuse.apply(WaitProblems.sessionEnded(ticket.owner().session().toString()));
-            case OUTSIZED -> refuse.apply(problems.exceeds(ticket.semaphore()).with("ticket", id));
+                throw refuse.apply(
+                        WaitProblems.sessionEnded(ticket.owner().session().toString()));
+            case OUTSIZED ->
+                throw refuse.apply(problems.exceeds(ticket.semaphore()).with("ticket", id));
         };
     }
 

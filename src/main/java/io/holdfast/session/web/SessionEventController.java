@@ -7,6 +7,7 @@ import io.holdfast.core.SessionId;
 import io.holdfast.session.SessionView;
 import io.holdfast.web.Api;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.event.EventReader.EventsView;
 import io.holdfast.web.event.SessionEvents;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -44,7 +45,7 @@ class SessionEventController {
             `wait`; with `Accept: text/event-stream`, it is a stream that can be resumed with `Last-Event-ID`. When \
             the session has ended and its last events were read, the response is 410 `session-gone`.""")
     @Nullable
-    ResponseEntity<Object> list(
+    ResponseEntity<EventsView> list(
             @Parameter(description = "The session", example = SessionController.EXAMPLE) @PathVariable String session,
             @Parameter(
                             description = "Only events of these types, such as lock.lost,semaphore.lost, and those of"

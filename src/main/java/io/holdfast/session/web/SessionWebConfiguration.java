@@ -9,22 +9,14 @@ import io.holdfast.core.SessionId;
 import io.holdfast.core.UsageSource;
 import io.holdfast.session.SessionMachine;
 import io.holdfast.session.SessionPrimitive;
-import io.holdfast.session.web.SessionResponses.EndedView;
-import io.holdfast.session.web.SessionResponses.LivingView;
-import io.holdfast.session.web.SessionResponses.OpenedView;
-import io.holdfast.session.web.SessionResponses.PageView;
-import io.holdfast.session.web.SessionResponses.StateView;
 import io.holdfast.web.AccessProperties;
 import io.holdfast.web.SessionOwners;
 import io.holdfast.web.StateMeters;
-import io.holdfast.web.event.EventReader.EventsView;
-import io.holdfast.web.openapi.ApiDocs;
-import io.holdfast.web.openapi.OperationDocs;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Registers what sessions contribute to the HTTP API: events, documentation, ownership checks and metrics. */
+/** Registers what sessions contribute to the HTTP API: events, ownership checks and metrics. */
 @Configuration(proxyBeanMethods = false)
 class SessionWebConfiguration {
 
@@ -43,18 +35,6 @@ class SessionWebConfiguration {
                 return coordinationGroup.readLocal(SESSIONS, (sessions, _) -> sessions.count(principal));
             }
         };
-    }
-
-    /** The operations on sessions in the OpenAPI document. */
-    @Bean
-    ApiDocs sessionDocs() {
-        return ApiDocs.of(
-                OperationDocs.of("openSession", OpenedView.class),
-                OperationDocs.of("keepSessionAlive", LivingView.class).unfenced(),
-                OperationDocs.of("getSession", StateView.class),
-                OperationDocs.of("listSessions", PageView.class),
-                OperationDocs.of("listSessionEvents", EventsView.class).needsNoMajority(),
-                OperationDocs.of("endSession", EndedView.class).removes());
     }
 
     @Bean

@@ -5,14 +5,12 @@ import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.diagnosis.DiagnosisProperties;
 import io.holdfast.diagnosis.FindingSource;
-import io.holdfast.web.openapi.ApiDocs;
-import io.holdfast.web.openapi.OperationDocs;
 import java.util.List;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Examines this node periodically, and describes the diagnosis in the OpenAPI document. */
+/** Examines this node periodically. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(DiagnosisProperties.class)
 class DiagnosisConfiguration {
@@ -25,11 +23,5 @@ class DiagnosisConfiguration {
     @Bean
     PeriodicTask findingObservation(PeriodicScheduler scheduler, ClusterDiagnosis diagnosis) {
         return scheduler.task(PeriodicWork.FINDINGS, diagnosis::observe);
-    }
-
-    @Bean
-    ApiDocs diagnosisDocs() {
-        return ApiDocs.of(
-                OperationDocs.of("getClusterDiagnosis", DiagnosisView.class).needsNoMajority());
     }
 }

@@ -6,6 +6,7 @@ import io.holdfast.web.Api;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.event.EventReader.Choice;
+import io.holdfast.web.event.EventReader.EventsView;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -45,7 +46,7 @@ class EventController {
             are delivered at least once, in the order in which they were applied. The newest 10,000 are retained; a \
             request for older ones gets 410, and the client must read the state again.""")
     @Nullable
-    ResponseEntity<Object> list(
+    ResponseEntity<EventsView> list(
             @Parameter(description = "Only events of resources whose names start with this prefix")
                     @RequestParam(required = false)
                     @Nullable

@@ -73,7 +73,7 @@ public final class EventStreams implements UsageSource {
      * events, or waits for the first ones.
      */
     @Nullable
-    ResponseEntity<Object> answer(
+    ResponseEntity<EventsView> answer(
             EventCursor.Factory cursors,
             @Nullable String since,
             String wait,

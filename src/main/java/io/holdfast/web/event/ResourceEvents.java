@@ -2,6 +2,7 @@ package io.holdfast.web.event;
 
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.DataGroups;
+import io.holdfast.web.event.EventReader.EventsView;
 import io.holdfast.web.event.MergedEventCursor.GroupFeed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -39,7 +40,7 @@ public final class ResourceEvents {
      * @param name the exact name of the resource
      * @return null after a stream has ended
      */
-    public @Nullable ResponseEntity<Object> tell(
+    public @Nullable ResponseEntity<EventsView> tell(
             String kind,
             String name,
             @Nullable String since,

@@ -4,6 +4,7 @@ import io.holdfast.cluster.EventFeed;
 import io.holdfast.core.SessionId;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.event.EventReader.EventView;
+import io.holdfast.web.event.EventReader.EventsView;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -113,7 +114,7 @@ public final class SessionEvents {
      * @param end why there will be no more events, once the session has ended; null while it lives
      * @return null after a stream has ended
      */
-    public @Nullable ResponseEntity<Object> tell(
+    public @Nullable ResponseEntity<EventsView> tell(
             SessionId session,
             Selection selection,
             Supplier<@Nullable ProblemException> end,

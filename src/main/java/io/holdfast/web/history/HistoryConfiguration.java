@@ -10,8 +10,6 @@ import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.core.FeatureBound;
-import io.holdfast.web.openapi.ApiDocs;
-import io.holdfast.web.openapi.OperationDocs;
 import java.util.List;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -53,13 +51,5 @@ class HistoryConfiguration {
                 .map(node -> node.member().node())
                 .distinct()
                 .toList();
-    }
-
-    @Bean
-    ApiDocs historyDocs() {
-        return ApiDocs.of(
-                OperationDocs.of("getClusterHistory", HistoryView.class).needsNoMajority(),
-                OperationDocs.of("getQueueHistory", HistoryView.class),
-                OperationDocs.of("getCacheHistory", HistoryView.class));
     }
 }

@@ -2,12 +2,13 @@ package io.holdfast.web.openapi;
 
 import io.holdfast.web.ApiPages;
 import io.holdfast.web.SessionResources;
-import io.holdfast.web.event.EventReader;
 import io.holdfast.web.routing.AnyNodeCollection;
 import io.holdfast.web.routing.CoordinationMutation;
 import io.holdfast.web.routing.DataGroupMutation;
+import io.swagger.v3.oas.models.responses.ApiResponses;
 import java.util.List;
 import org.springdoc.core.customizers.OpenApiCustomizer;
+import org.springdoc.core.customizers.OperationCustomizer;
 import org.springdoc.core.utils.SpringDocUtils;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
@@ -17,7 +18,6 @@ import org.springframework.core.env.Environment;
 import org.springframework.web.servlet.LocaleResolver;
 import org.springframework.web.servlet.handler.MappedInterceptor;
 import org.springframework.web.servlet.i18n.FixedLocaleResolver;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Configures the OpenAPI document and Swagger UI. */
 @Configuration(proxyBeanMethods = false)
@@ -30,12 +30,18 @@ class ApiConfiguration {
     @Bean
     OpenApiCustomizer apiDocument(
             ApiOrder order,
-            List<ApiDocs> docs,
+            ApiOperations operations,
             List<SessionResources> contents,
-            List<AnyNodeCollection> anyNodeCollections,
-            JsonMapper mapper) {
-        var catalog = new ProblemCatalog(docs.stream().flatMap(some -> some.problems().stream()));
-        return new OpenApiCustomization(order, catalog, contents, anyNodeCollections, mapper);
+            List<AnyNodeCollection> anyNodeCollections) {
+        return new OpenApiCustomization(order, operations, contents, anyNodeCollections);
+    }
+
+    /** Discards the responses that springdoc derives, and with them their schemas; {@link OpenApiCustomization} adds its own. */
+    @Bean
+    OperationCustomizer withoutDerivedResponses() {
+        return (operation, handler) -> handler.getBeanType().getName().startsWith("io.holdfast.")
+                ? operation.responses(new ApiResponses())
+                : operation;
     }
 
     @Bean
@@ -62,11 +68,5 @@ class ApiConfiguration {
     @Bean
     LocaleResolver localeResolver() {
         return new FixedLocaleResolver();
-    }
-
-    @Bean
-    ApiDocs eventDocs() {
-        return ApiDocs.of(
-                OperationDocs.of("listEvents", EventReader.EventsView.class).needsNoMajority());
     }
 }

@@ -1,6 +1,7 @@
 package io.holdfast.web.openapi;
 
 import io.holdfast.web.Api;
+import io.holdfast.web.openapi.OperationText.Trait;
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.Operation;
 import io.swagger.v3.oas.models.headers.Header;
@@ -44,9 +45,9 @@ final class ApiHeaders {
     }
 
     /** Adds the request headers of all mutations. */
-    void onMutation(Operation operation, OperationDocs docs, boolean anyNode) {
+    void onMutation(Operation operation, OperationText text, boolean anyNode) {
         refer(operation, Api.IDEMPOTENCY_KEY);
-        if (docs.isFenced()) {
+        if (!text.has(Trait.UNFENCED)) {
             refer(operation, Api.IF_FENCE);
         }
         if (!anyNode) {

@@ -1,5 +1,7 @@
 package io.holdfast.web.openapi;
 
+import static java.util.Objects.requireNonNull;
+
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;
@@ -8,7 +10,6 @@ import io.swagger.v3.oas.models.Paths;
 import io.swagger.v3.oas.models.tags.Tag;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,17 +35,10 @@ final class ApiOrder {
             tag("Cluster", "The nodes and their leaders"),
             tag("Keys", "API keys and their permissions"));
 
-    private final Map<String, OperationDocs> docs = new HashMap<>();
-    private final List<String> operations;
+    private final ApiOperations operations;
 
-    /** @param all the documentation; operations of the same rank keep their order */
-    ApiOrder(List<ApiDocs> all) {
-        var sorted = all.stream()
-                .flatMap(some -> some.operations().stream())
-                .sorted(Comparator.comparing(OperationDocs::rank))
-                .toList();
-        sorted.forEach(one -> docs.put(one.operation(), one));
-        operations = sorted.stream().map(OperationDocs::operation).toList();
+    ApiOrder(ApiOperations operations) {
+        this.operations = operations;
     }
 
     private static Tag tag(String name, String description) {
@@ -57,11 +51,13 @@ final class ApiOrder {
 
     /** The ids of all operations in order; the order applies within a tag. */
     List<String> operations() {
-        return operations;
+        return operations.texts().keySet().stream()
+                .sorted(Comparator.comparingInt(this::order))
+                .toList();
     }
 
-    OperationDocs docs(String operation) {
-        return docs.getOrDefault(operation, OperationDocs.of(operation));
+    private int order(String operation) {
+        return requireNonNull(operations.texts().get(operation)).order();
     }
 
     void sort(OpenAPI api) {
@@ -80,8 +76,8 @@ final class ApiOrder {
 
     private int place(Operation operation) {
         var tags = TAGS.stream().map(Tag::getName).toList();
-        return tags.indexOf(operation.getTags().getFirst()) * operations.size()
-                + operations.indexOf(operation.getOperationId());
+        var ids = operations();
+        return tags.indexOf(operation.getTags().getFirst()) * ids.size() + ids.indexOf(operation.getOperationId());
     }
 
     /** Components are looked up by name, so they are sorted alphabetically. */

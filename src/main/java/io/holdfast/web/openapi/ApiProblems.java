@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.holdfast.web.Api;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemType;
+import io.holdfast.web.openapi.OperationText.Trait;
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.Operation;
 import io.swagger.v3.oas.models.Paths;
@@ -99,14 +100,13 @@ final class ApiProblems {
     /**
      * Adds the errors of an operation.
      *
-     * @param codes its errors besides those that all operations of its kind have
      * @param keyed whether requests have an idempotency key
      * @param anyNode whether any node handles a mutation without a redirect
      */
-    void add(ApiResponses responses, OperationDocs docs, List<String> codes, boolean keyed, boolean anyNode) {
-        boolean mutation = keyed && !docs.isReading();
+    void add(ApiResponses responses, OperationText text, boolean keyed, boolean anyNode) {
+        boolean mutation = keyed && !text.has(Trait.READ_ONLY);
         var types = new ArrayList<>(ANY);
-        if (docs.majority()) {
+        if (!text.has(Trait.LOCAL)) {
             types.add(ProblemType.NO_LEADER);
         }
         if (mutation) {
@@ -116,7 +116,7 @@ final class ApiProblems {
                 types.add(ProblemType.FENCE_LIMIT);
             }
         }
-        codes.stream().map(catalog::get).forEach(types::add);
+        text.problems().stream().map(catalog::get).forEach(types::add);
         var byStatus = types.stream()
                 .distinct()
                 .collect(Collectors.groupingBy(ProblemType::status, TreeMap::new, Collectors.toList()));

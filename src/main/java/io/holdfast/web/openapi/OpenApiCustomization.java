@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElseGet;
 
 import io.holdfast.web.SessionResources;
+import io.holdfast.web.openapi.OperationText.Trait;
 import io.holdfast.web.routing.AnyNodeCollection;
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.OpenAPI;
@@ -28,10 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.springdoc.core.customizers.OpenApiCustomizer;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Completes the OpenAPI document that springdoc generates: description, headers, examples, and errors by code. */
 final class OpenApiCustomization implements OpenApiCustomizer {
@@ -63,22 +61,19 @@ final class OpenApiCustomization implements OpenApiCustomizer {
             tokens, tickets, ids and receipts by those that you received.""";
 
     private final ApiOrder order;
-    private final ProblemCatalog catalog;
+    private final ApiOperations operations;
     private final List<SessionResources> contents;
     private final List<AnyNodeCollection> anyNodeCollections;
-    private final JsonMapper mapper;
 
     OpenApiCustomization(
             ApiOrder order,
-            ProblemCatalog catalog,
+            ApiOperations operations,
             List<SessionResources> contents,
-            List<AnyNodeCollection> anyNodeCollections,
-            JsonMapper mapper) {
+            List<AnyNodeCollection> anyNodeCollections) {
         this.order = order;
-        this.catalog = catalog;
+        this.operations = operations;
         this.contents = contents;
         this.anyNodeCollections = anyNodeCollections;
-        this.mapper = mapper;
     }
 
     /** Operations outside the API, such as Actuator's, remain as springdoc has generated them. */
@@ -92,10 +87,7 @@ final class OpenApiCustomization implements OpenApiCustomizer {
     }
 
     private void completeApi(OpenAPI api) {
-        var texts = api.getPaths().values().stream()
-                .flatMap(path -> path.readOperations().stream())
-                .map(Operation::getOperationId)
-                .collect(Collectors.toMap(Function.identity(), id -> OperationText.read(id, mapper)));
+        var texts = operations.texts();
         api.info(new Info()
                         .title("Holdfast")
                         .version("1")
@@ -114,12 +106,12 @@ final class OpenApiCustomization implements OpenApiCustomizer {
                                 "An API key, or a token of the configured issuer; not needed while authentication is"
                                         + " off"));
         api.addSecurityItem(new SecurityRequirement().addList(KEY));
-        describeContents(components);
         order.sort(api);
-        var parts = new Parts(components, catalog, texts);
+        var parts = new Parts(components, new ProblemCatalog(), texts);
         api.getPaths()
                 .forEach((path, item) -> item.readOperationsMap()
                         .forEach((method, operation) -> complete(parts, path, method, operation)));
+        describeContents(components);
         parts.problems().share(api.getPaths());
         new ApiParameters(components).share(api.getPaths());
         var event = components.getSchemas().get("Event");
@@ -164,7 +156,7 @@ final class OpenApiCustomization implements OpenApiCustomizer {
     }
 
     private void complete(Parts parts, String path, HttpMethod method, Operation operation) {
-        var docs = order.docs(operation.getOperationId());
+        var bodies = operations.bodies(operation.getOperationId());
         var text = parts.text(operation);
         boolean keyed = method != HttpMethod.GET;
         boolean anyNode = anyNodeCollections.stream().anyMatch(collection -> collection.covers(path));
@@ -174,8 +166,8 @@ final class OpenApiCustomization implements OpenApiCustomizer {
             parts.headers().onSuccess(response, keyed, status);
             if (!WITHOUT_BODY.contains(status)) {
                 var content = new Content();
-                if (!docs.forms().isEmpty()) {
-                    content.addMediaType(JSON, new MediaType().schema(schema(parts.schemas(), docs)));
+                if (!bodies.types().isEmpty()) {
+                    content.addMediaType(JSON, new MediaType().schema(schema(parts.schemas(), bodies)));
                 }
                 response.content(content);
             }
@@ -187,10 +179,10 @@ final class OpenApiCustomization implements OpenApiCustomizer {
         text.requestTypes()
                 .forEach((type, description) ->
                         operation.getRequestBody().getContent().addMediaType(type, any(description)));
-        if (keyed && !docs.isReading()) {
-            parts.headers().onMutation(operation, docs, anyNode);
+        if (keyed && !text.has(Trait.READ_ONLY)) {
+            parts.headers().onMutation(operation, text, anyNode);
         }
-        parts.problems().add(responses, docs, text.problems(), keyed, anyNode);
+        parts.problems().add(responses, text, keyed, anyNode);
         text.headers()
                 .forEach((name, header) -> header.statuses()
                         .forEach(status ->
@@ -206,10 +198,10 @@ final class OpenApiCustomization implements OpenApiCustomizer {
         return requireNonNull(responses.get(Integer.toString(status)), () -> "no response has the status " + status);
     }
 
-    private static Schema<?> schema(ApiSchemas schemas, OperationDocs docs) {
-        return docs.schema() == null
-                ? schemas.of(docs.forms().getFirst())
-                : schemas.joined(docs.schema(), docs.forms());
+    private static Schema<?> schema(ApiSchemas schemas, ResponseBodies bodies) {
+        return bodies.schema().isEmpty()
+                ? schemas.of(bodies.types().getFirst())
+                : schemas.joined(bodies.schema(), bodies.types());
     }
 
     private static MediaType any(String description) {

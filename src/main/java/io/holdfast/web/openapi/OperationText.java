@@ -6,13 +6,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Texts, problems and examples of one operation, from the resource {@code openapi/OPERATION.json}. All but the responses can be
- * left out.
+ * Texts, problems and examples of one operation, from the resource {@code openapi/OPERATION.json}. All but the order and the
+ * responses can be left out.
  *
+ * @param order its position among the operations of its tag: common ones first, deletions last
+ * @param traits how it differs from other operations with its HTTP method
  * @param responses the description of each successful status
  * @param problems the codes of its errors, besides those of all operations of its kind
  * @param headers the response headers, by name
@@ -20,12 +23,23 @@ import tools.jackson.databind.json.JsonMapper;
  * @param responseTypes media types of the response with status 200 besides JSON, and their descriptions
  */
 record OperationText(
+        int order,
+        Set<Trait> traits,
         Map<Integer, String> responses,
         List<String> problems,
         Map<String, SentHeader> headers,
         Map<String, String> requestTypes,
         Map<String, String> responseTypes,
         List<Sample> examples) {
+
+    enum Trait {
+        /** Changes nothing, although it is not a GET. */
+        READ_ONLY,
+        /** Does not go through the log, and so cannot be guarded by a fencing token. */
+        UNFENCED,
+        /** Is answered from local state, so it works without a majority. */
+        LOCAL
+    }
 
     /** A header of the responses with these statuses. */
     record SentHeader(String description, List<Integer> statuses) {}
@@ -57,11 +71,16 @@ record OperationText(
     }
 
     OperationText {
+        traits = requireNonNullElse(traits, Set.of());
         problems = requireNonNullElse(problems, List.of());
         headers = requireNonNullElse(headers, Map.of());
         requestTypes = requireNonNullElse(requestTypes, Map.of());
         responseTypes = requireNonNullElse(responseTypes, Map.of());
         examples = requireNonNullElse(examples, List.of());
+    }
+
+    boolean has(Trait trait) {
+        return traits.contains(trait);
     }
 
     static OperationText read(String operation, JsonMapper mapper) {

@@ -1,7 +1,8 @@
 package io.holdfast.web.openapi;
 
+import static java.util.Objects.requireNonNull;
+
 import io.holdfast.web.ProblemType;
-import io.holdfast.web.WaitProblems;
 import io.holdfast.web.event.EventReader;
 import io.holdfast.web.event.EventStreams;
 import java.lang.reflect.Field;
@@ -11,22 +12,31 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
+import org.springframework.util.ClassUtils;
 
-/** Finds kinds of problems by their codes. They are constants of the classes that report them. */
+/** Finds kinds of problems by their codes. They are constants of the classes named {@code *Problems}, and of a few others. */
 final class ProblemCatalog {
 
-    private static final List<Class<?>> SHARED =
-            List.of(ProblemType.class, WaitProblems.class, EventReader.class, EventStreams.class);
+    private static final List<Class<?>> SHARED = List.of(ProblemType.class, EventReader.class, EventStreams.class);
 
     private final Map<String, ProblemType> types;
 
-    /** @param classes the classes that declare problem types, in addition to the shared ones */
-    ProblemCatalog(Stream<Class<?>> classes) {
-        types = Stream.concat(SHARED.stream(), classes)
+    ProblemCatalog() {
+        types = Stream.concat(SHARED.stream(), problemClasses())
                 .flatMap(type -> Arrays.stream(type.getDeclaredFields()))
                 .filter(field -> field.getType() == ProblemType.class)
                 .map(ProblemCatalog::valueOf)
                 .collect(Collectors.toMap(ProblemType::code, Function.identity()));
+    }
+
+    private static Stream<Class<?>> problemClasses() {
+        var scanner = new ClassPathScanningCandidateComponentProvider(false);
+        scanner.setResourcePattern("**/*Problems.class");
+        scanner.addIncludeFilter((_, _) -> true);
+        return scanner.findCandidateComponents("io.holdfast").stream()
+                .map(found -> ClassUtils.resolveClassName(
+                        requireNonNull(found.getBeanClassName()), ProblemCatalog.class.getClassLoader()));
     }
 
     private static ProblemType valueOf(Field constant) {

@@ -9,12 +9,12 @@ import io.holdfast.web.CapacityProblems;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
+import io.holdfast.web.RefusalException;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.RequestTrace;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.function.Function;
 import java.util.function.LongFunction;
-import org.springframework.http.ResponseEntity;
 
 /** The parts of handling a mutating request that all Raft groups share: fingerprint, replay and rejection. */
 public abstract class Mutation {
@@ -51,9 +51,9 @@ public abstract class Mutation {
         response.setHeader(Api.REPLAYED, "true");
     }
 
-    /** Converts a problem to a response. */
-    public final ResponseEntity<Object> refuse(Problem problem) {
-        return problem.answer(bufferedRequest.getRequestURI());
+    /** The exception with which a controller refuses this request. */
+    public final RefusalException refuse(Problem problem) {
+        return new RefusalException(problem);
     }
 
     /** Submits a request to the group, in a span that ends when the request has been applied. */

@@ -24,8 +24,9 @@ import org.springframework.http.ResponseEntity;
  *
  * @param <M> the state machine that has the tickets
  * @param <V> its view of a ticket
+ * @param <B> the body of the responses
  */
-public abstract class TicketReplies<M extends Machine<?>, V> {
+public abstract class TicketReplies<M extends Machine<?>, V, B> {
 
     /**
      * A ticket at a point of cluster time.
@@ -33,7 +34,7 @@ public abstract class TicketReplies<M extends Machine<?>, V> {
      * @param ticket null if there is no such ticket
      */
     public record TicketStatus<V>(
-            TicketReplies<?, V> replies,
+            TicketReplies<?, V, ?> replies,
             TicketId id,
             @Nullable V ticket,
             long nowMillis) implements AwaitedTicket {
@@ -96,8 +97,8 @@ public abstract class TicketReplies<M extends Machine<?>, V> {
      *
      * @param ttlMillis the ttl of the implicit session, if it is known
      */
-    protected abstract ResponseEntity<Object> answer(
-            V ticket, long nowMillis, @Nullable Long ttlMillis, Function<Problem, ResponseEntity<Object>> refuse);
+    protected abstract ResponseEntity<B> answer(
+            V ticket, long nowMillis, @Nullable Long ttlMillis, Function<Problem, RuntimeException> refuse);
 
     /**
      * Claims the grant that an owner was given but never notified of, instead of asking for a second one. Returns null
@@ -126,15 +127,13 @@ public abstract class TicketReplies<M extends Machine<?>, V> {
     }
 
     /** Long-polls a ticket on any node, and responds with its state when the wait ends or the timeout expires. */
-    public final ResponseEntity<Object> poll(TicketId ticket, Duration timeout) {
+    public final ResponseEntity<B> poll(TicketId ticket, Duration timeout) {
         return poll(ticket, _ -> true, timeout);
     }
 
     /** @param expected whether the ticket belongs to the resource that the request names */
-    public final ResponseEntity<Object> poll(TicketId ticket, Predicate<V> expected, Duration timeout) {
-        return answer(waits.poll(query(ticket, expected), timeout), null, problem -> {
-            throw new ProblemException(problem);
-        });
+    public final ResponseEntity<B> poll(TicketId ticket, Predicate<V> expected, Duration timeout) {
+        return answer(waits.poll(query(ticket, expected), timeout), null, ProblemException::new);
     }
 
     /**
@@ -148,12 +147,13 @@ public abstract class TicketReplies<M extends Machine<?>, V> {
         }
     }
 
-    /** @param refuse turns a problem into a response */
-    public final ResponseEntity<Object> answer(
-            TicketStatus<V> seen, @Nullable Long ttlMillis, Function<Problem, ResponseEntity<Object>> refuse) {
-        return seen.ticket() == null
-                ? refuse.apply(WaitProblems.unknownTicket())
-                : answer(seen.ticket(), seen.nowMillis(), ttlMillis, refuse);
+    /** @param refuse turns a problem into the exception to throw */
+    public final ResponseEntity<B> answer(
+            TicketStatus<V> seen, @Nullable Long ttlMillis, Function<Problem, RuntimeException> refuse) {
+        if (seen.ticket() == null) {
+            throw refuse.apply(WaitProblems.unknownTicket());
+        }
+        return answer(seen.ticket(), seen.nowMillis(), ttlMillis, refuse);
     }
 
     private TicketQuery<M, TicketStatus<V>> query(TicketId ticket, Predicate<V> expected) {

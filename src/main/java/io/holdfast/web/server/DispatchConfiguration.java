@@ -38,17 +38,24 @@ class DispatchConfiguration {
         return registration;
     }
 
+    @Bean
+    FastJsonReplies fastJsonReplies(JsonMapper mapper, JacksonProperties jackson) {
+        boolean indents = jackson.getSerialization().getOrDefault(SerializationFeature.INDENT_OUTPUT, false);
+        return new FastJsonReplies(
+                indents
+                        ? mapper.rebuild()
+                                .enable(SerializationFeature.INDENT_OUTPUT)
+                                .build()
+                        : mapper);
+    }
+
     /** Puts our resolver and handler before Spring's, because the first that supports a type is used. */
     @Bean
     SmartInitializingSingleton fastArgumentsAndReplies(
-            RequestMappingHandlerAdapter adapter, JsonMapper mapper, JsonInput json, JacksonProperties jackson) {
-        var replies = jackson.getSerialization().getOrDefault(SerializationFeature.INDENT_OUTPUT, false)
-                ? mapper.rebuild().enable(SerializationFeature.INDENT_OUTPUT).build()
-                : mapper;
-
+            RequestMappingHandlerAdapter adapter, JsonInput json, FastJsonReplies replies) {
         return () -> {
             adapter.setArgumentResolvers(before(new FastArgumentResolver(json), adapter.getArgumentResolvers()));
-            adapter.setReturnValueHandlers(before(new FastJsonReplies(replies), adapter.getReturnValueHandlers()));
+            adapter.setReturnValueHandlers(before(replies, adapter.getReturnValueHandlers()));
         };
     }
 

@@ -1,14 +1,21 @@
 package io.holdfast.web.server;
 
+import io.holdfast.web.RefusalException;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.context.request.NativeWebRequest;
+import org.springframework.web.context.request.ServletWebRequest;
 import org.springframework.web.method.support.HandlerMethodReturnValueHandler;
 import org.springframework.web.method.support.ModelAndViewContainer;
+import org.springframework.web.servlet.HandlerExceptionResolver;
+import org.springframework.web.servlet.ModelAndView;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -16,7 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
  * clients that do not accept JSON were rejected when the request was mapped. Byte arrays are sent unchanged, with the content
  * type of the response.
  */
-final class FastJsonReplies implements HandlerMethodReturnValueHandler {
+@Order(Ordered.HIGHEST_PRECEDENCE)
+final class FastJsonReplies implements HandlerMethodReturnValueHandler, HandlerExceptionResolver {
 
     private static final String OURS = "io.holdfast.";
 
@@ -39,6 +47,21 @@ final class FastJsonReplies implements HandlerMethodReturnValueHandler {
             throws IOException {
         container.setRequestHandled(true);
         reply(value, request);
+    }
+
+    /** Writes a refusal as if the controller had returned it. */
+    @Override
+    public @Nullable ModelAndView resolveException(
+            HttpServletRequest request, HttpServletResponse response, @Nullable Object handler, Exception e) {
+        if (!(e instanceof RefusalException refusal)) {
+            return null;
+        }
+        try {
+            reply(refusal.problem().answer(request.getRequestURI()), new ServletWebRequest(request, response));
+        } catch (IOException _) {
+            // The client has disconnected.
+        }
+        return new ModelAndView();
     }
 
     void reply(@Nullable Object value, NativeWebRequest request) throws IOException {

@@ -1,9 +1,9 @@
-package io.holdfast.web;
+package io.holdfast.web.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.web.openapi.ApiDocs;
-import io.holdfast.web.openapi.OperationDocs;
+import io.holdfast.web.EdgeTest;
+import io.holdfast.web.SessionResources;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
@@ -11,7 +11,6 @@ import java.lang.reflect.Type;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -41,7 +40,7 @@ class ApiSchemaNamesTest {
 
         assertThat(classes).hasSizeGreaterThan(150);
         assertThat(classes.values()).filteredOn(sharing -> sharing.size() > 1).isEmpty();
-        assertThat(operations().map(OperationDocs::schema).filter(Objects::nonNull))
+        assertThat(operations().map(ResponseBodies::schema).filter(name -> !name.isEmpty()))
                 .isNotEmpty()
                 .as("schemas of several classes together")
                 .doesNotContainAnyElementsOf(classes.keySet());
@@ -55,13 +54,13 @@ class ApiSchemaNamesTest {
                 .map(parameter -> parameter.getParameterizedType());
     }
 
-    private Stream<OperationDocs> operations() {
-        return application.getBeansOfType(ApiDocs.class).values().stream()
-                .flatMap(notes -> notes.operations().stream());
+    private Stream<ResponseBodies> operations() {
+        var operations = application.getBean(ApiOperations.class);
+        return operations.texts().keySet().stream().map(operations::bodies);
     }
 
     private Stream<Type> answers() {
-        var outcomes = operations().flatMap(operation -> operation.forms().stream());
+        var outcomes = operations().flatMap(operation -> operation.types().stream());
         var contents = application.getBeansOfType(SessionResources.class).values().stream()
                 .map(SessionResources::type);
         return Stream.concat(outcomes, contents);
