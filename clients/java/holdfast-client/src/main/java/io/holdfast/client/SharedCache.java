@@ -363,6 +363,27 @@ public final class SharedCache {
                 keys.stream().map(key -> new Write(key, null, null, null)).toList());
     }
 
+    /**
+     * Deletes the entries whose keys begin with the prefix, and returns their number. The deletion is not atomic, and
+     * entries that are written or being loaded meanwhile may remain. To invalidate cached data, use {@link #purge}.
+     *
+     * @throws HoldfastException if the prefix is empty, or the cache has a backing store
+     */
+    public long deleteByPrefix(String prefix) {
+        var target = Request.path("caches", name, "entries") + "?prefix=" + Request.encode(Utf8.requireValid(prefix));
+        var breaker = requests.breaker();
+        long deleted = 0;
+        JsonObject result;
+        do {
+            // The circuit breaker is bypassed, as for views: this needs all data groups and upgraded nodes.
+            result = breaker.cluster
+                    .send(Request.delete(target).within(breaker.limit))
+                    .json();
+            deleted += result.number("deleted", 0);
+        } while (result.isTrue("more"));
+        return deleted;
+    }
+
     /** Deletes all entries that have at least one of the given tags. */
     public void purge(String... tags) {
         send(ANY_KEY, Request.post(Request.path("caches", name, "purge"), Map.of("tags", List.of(tags))));

@@ -3,9 +3,11 @@ package io.holdfast.client;
 import static io.holdfast.client.Waits.async;
 import static io.holdfast.client.Waits.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +16,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** Tests views, and the recipes that are built on them, against real nodes. */
+/** Tests operations on prefixes, and the recipes that are built on them, against real nodes. */
 interface CacheViewContract {
 
     ServerCluster servers();
@@ -40,6 +42,25 @@ interface CacheViewContract {
                     settings.get().get("{billing}/100% a&b").value().text());
             assertEquals(
                     settings.get().keySet(), config.view("{billing}/100% a&").keySet());
+        }
+    }
+
+    @Test
+    default void deletionByPrefixContinuesBeyondOneRequestAndKeepsOtherEntries() {
+        try (var holdfast = servers().client().build()) {
+            var cache = holdfast.cache("deleted-by-prefix");
+            cache.define(CacheSettings.defaults());
+            var prefix = "{guest} 1+1&a=?"; // the braces put all entries into one data group
+            var values = new HashMap<>(Map.of("{guest} 1", Content.text("kept")));
+            for (int number = 0; number < 1_001; number++) {
+                values.put(prefix + number, Content.text("deleted"));
+            }
+            cache.putAll(values, EntryOptions.defaults());
+
+            assertThrows(HoldfastException.class, () -> cache.deleteByPrefix(""));
+            assertThrows(IllegalArgumentException.class, () -> cache.deleteByPrefix("{guest} 1+1&a=\ud800"));
+            assertEquals(1_001, cache.deleteByPrefix(prefix));
+            assertEquals(Set.of("{guest} 1"), cache.view("{guest}").keySet());
         }
     }
 
