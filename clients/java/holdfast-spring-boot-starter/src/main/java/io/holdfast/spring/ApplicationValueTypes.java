@@ -159,6 +159,7 @@ final class ApplicationValueTypes {
         boolean isInterface = declared == List.class || declared == Set.class || declared == Map.class;
         if (!isInterface
                 || value == null
+                || HibernateValues.isCollection(value) // copying would load it
                 || BuiltInValueTypes.isJdk(value.getClass())
                 || BuiltInValueTypes.of(value) != null) {
             return value;

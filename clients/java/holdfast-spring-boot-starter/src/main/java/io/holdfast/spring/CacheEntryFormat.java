@@ -30,6 +30,7 @@ final class CacheEntryFormat {
     private static final String MEDIA_TYPE = "application/vnd.holdfast.spring-cache";
     private static final int MAX_BYTES = 1 << 20;
     private static final int MAX_WARNINGS = 100;
+    private static final int MAX_REFUSED_KEYS = 100;
 
     /** An entry that is a miss for every key. */
     static final Content PLACEHOLDER = new Content(MEDIA_TYPE, new byte[] {'#'});
@@ -38,6 +39,17 @@ final class CacheEntryFormat {
     private final CacheCodec codec;
     private final boolean cacheNullValues;
     private final Set<String> warnings = ConcurrentHashMap.newKeySet();
+
+    /** The keys and classes whose lazy collections are no longer loaded, because a value was refused after a load. */
+    private final Set<Object> refused = ConcurrentHashMap.newKeySet();
+
+    private static final class OversizedValueException extends IllegalArgumentException {
+        private static final long serialVersionUID = 1;
+
+        OversizedValueException() {
+            super("the encoded value exceeds 1 MiB; cache smaller values");
+        }
+    }
 
     CacheEntryFormat(String cacheName, CacheCodec codec, boolean cacheNullValues) {
         this.cacheName = cacheName;
@@ -51,8 +63,10 @@ final class CacheEntryFormat {
         if (value == null || value instanceof NullValue) {
             return cacheNullValues ? new Content(MEDIA_TYPE, header) : null;
         }
+        var hibernate = new HibernateValues(!refused.contains(value.getClass()) && !refused.contains(key.slot()));
         try {
-            var payload = codec.encode(value);
+            var payload =
+                    codec instanceof DefaultCacheCodec builtIn ? builtIn.encode(value, hibernate) : codec.encode(value);
             int size = header.length + 1 + payload.length;
             checkSize(size);
             verify(value, codec.decode(payload));
@@ -64,6 +78,10 @@ final class CacheEntryFormat {
                             .put(payload)
                             .array());
         } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
+            if (hibernate.hasLoaded()) {
+                boolean isOnlyThisKey = e instanceof OversizedValueException && refused.size() < MAX_REFUSED_KEYS;
+                refused.add(isOnlyThisKey ? key.slot() : value.getClass());
+            }
             warnOnce("cannot store a value of type " + value.getClass().getTypeName(), key, e);
             return null;
         }
@@ -71,7 +89,7 @@ final class CacheEntryFormat {
 
     static void checkSize(long bytes) {
         if (bytes > MAX_BYTES) {
-            throw new IllegalArgumentException("the encoded value exceeds 1 MiB; cache smaller values");
+            throw new OversizedValueException();
         }
     }
 

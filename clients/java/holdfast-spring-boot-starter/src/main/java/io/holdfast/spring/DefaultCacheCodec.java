@@ -44,7 +44,11 @@ final class DefaultCacheCodec implements CacheCodec {
 
     @Override
     public byte[] encode(Object value) {
-        var encoder = new Encoder();
+        return encode(value, new HibernateValues(true));
+    }
+
+    byte[] encode(Object value, HibernateValues hibernate) {
+        var encoder = new Encoder(hibernate);
         var tree = encoder.encode(value);
         return UNPAIRED_SURROGATE
                 .matcher(Json.write(Arrays.asList(encoder.indexes.keySet(), tree)))
@@ -54,13 +58,19 @@ final class DefaultCacheCodec implements CacheCodec {
 
     private final class Encoder {
 
+        private final HibernateValues hibernate;
         private final Map<String, Integer> indexes = new LinkedHashMap<>();
         private final Set<Object> path = Collections.newSetFromMap(new IdentityHashMap<>());
 
         /** A lower bound of the encoded size. Shared references are expanded, so a small object graph can be huge. */
         private long size;
 
-        Object encode(Object value) {
+        Encoder(HibernateValues hibernate) {
+            this.hibernate = hibernate;
+        }
+
+        Object encode(Object original) {
+            var value = hibernate.unwrap(original);
             size += value instanceof String text ? text.length() + 2 : 2;
             CacheEntryFormat.checkSize(size);
             if (value == null || value instanceof String || value instanceof Boolean || value instanceof Integer) {
@@ -69,7 +79,7 @@ final class DefaultCacheCodec implements CacheCodec {
             if (!path.add(value) || path.size() > MAX_DEPTH) {
                 throw new IllegalArgumentException(
                         value.getClass().getName() + " is part of a reference cycle or is nested" + " more than "
-                                + MAX_DEPTH + " levels deep; return a flat copy");
+                                + MAX_DEPTH + " levels deep; cache a record or another flat copy");
             }
             var type = typeOf(value);
             var node = new ArrayList<>();
@@ -99,7 +109,7 @@ final class DefaultCacheCodec implements CacheCodec {
                 || allowedPrefixes.stream().anyMatch(name::startsWith)) {
             return ApplicationValueTypes.of(type);
         }
-        var remedy = BuiltInValueTypes.isJdk(type)
+        var remedy = BuiltInValueTypes.isJdk(type) || name.startsWith("org.hibernate.")
                 ? "use another type"
                 : "add its package to holdfast.client.cache.packages";
         throw new IllegalArgumentException(name + " is not an allowed class; " + remedy + " or set a CacheCodec");
