@@ -2,18 +2,26 @@ package io.holdfast.spring;
 
 import io.holdfast.client.Holdfast;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
 import java.util.function.Consumer;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
 
 /** Configures a {@link HoldfastCacheManager} if it is enabled and the application defines no cache manager. */
 @AutoConfiguration(
@@ -42,20 +50,47 @@ public final class HoldfastCacheAutoConfiguration {
     }
 
     @Bean
+    static JCacheRegistrar holdfastJCacheRegistrar(Environment environment) {
+        return new JCacheRegistrar(environment);
+    }
+
+    /** Does not rely on Spring Boot for this, because its cache support is optional in version 4. */
+    @Bean("cacheManager")
+    @ConditionalOnProperty(name = "spring.cache.type", havingValue = "none")
+    NoOpCacheManager disabledCacheManager() {
+        return new NoOpCacheManager();
+    }
+
+    @Bean
+    @ConditionalOnMissingBean(CacheManager.class)
     HoldfastCacheManager cacheManager(
             Holdfast holdfast,
             HoldfastClientProperties client,
             HoldfastCacheProperties properties,
             ConfigurableBeanFactory beans,
+            Environment environment,
             ObjectProvider<CacheListener> listeners) {
+        var names = Binder.get(environment).bind("spring.cache.cache-names", Bindable.listOf(String.class));
         var builder = HoldfastCacheManager.builder(holdfast)
                 .namePrefix(client.namePrefix())
                 .classLoader(beans.getBeanClassLoader())
-                .onFirstUse(cache -> listeners.ifAvailable(listener -> listener.accept(cache)));
+                .cacheNames(names.orElse(List.of()))
+                .onFirstUse(cache -> {
+                    IgnoredCacheSettings.checkCase(
+                            cache.getName(), properties.caches().keySet());
+                    listeners.ifAvailable(listener -> listener.accept(cache));
+                });
         if (AutoConfigurationPackages.has(beans)) {
             builder.packages(AutoConfigurationPackages.get(beans));
         }
         properties.applyTo(builder, beans);
         return builder.build();
+    }
+
+    @Bean
+    @ConditionalOnBean(HoldfastCacheManager.class)
+    IgnoredCacheSettings holdfastIgnoredCacheSettings(
+            ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {
+        return new IgnoredCacheSettings(environment, beans);
     }
 }

@@ -8,10 +8,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.DisposableBean;
@@ -32,6 +33,7 @@ public final class HoldfastCacheManager
         implements CacheManager, BeanFactoryAware, SmartInitializingSingleton, DisposableBean {
 
     private final Map<String, HoldfastCache> caches = new ConcurrentHashMap<>();
+    private final List<String> declaredNames;
     private final Holdfast holdfast;
     private final String namePrefix;
     private final Duration initialTtl;
@@ -57,6 +59,7 @@ public final class HoldfastCacheManager
     }
 
     private HoldfastCacheManager(Builder builder) {
+        declaredNames = List.copyOf(builder.cacheNames);
         holdfast = builder.holdfast;
         namePrefix = builder.namePrefix;
         initialTtl = builder.initialTtl;
@@ -104,10 +107,10 @@ public final class HoldfastCacheManager
         return new HoldfastCache(name, store, executors, onWrite);
     }
 
-    /** Returns the names of the caches that this manager has returned so far. */
+    /** Returns the {@linkplain Builder#cacheNames declared names}, and those of the caches returned so far. */
     @Override
     public Collection<String> getCacheNames() {
-        return Set.copyOf(caches.keySet());
+        return Stream.concat(declaredNames.stream(), caches.keySet().stream()).collect(Collectors.toUnmodifiableSet());
     }
 
     @Override
@@ -135,6 +138,7 @@ public final class HoldfastCacheManager
 
         private final Holdfast holdfast;
         private final List<String> packages = new ArrayList<>();
+        private final List<String> cacheNames = new ArrayList<>();
         private final Map<String, CacheOptions> options = new HashMap<>();
         private String namePrefix = "";
         private Duration initialTtl = Duration.ofHours(1);
@@ -161,6 +165,12 @@ public final class HoldfastCacheManager
          */
         public Builder initialTtl(Duration ttl) {
             initialTtl = ttl == null ? null : CacheOptions.checkTtl(ttl);
+            return this;
+        }
+
+        /** Adds names that the manager lists before their caches are used. Other caches can still be used. */
+        public Builder cacheNames(Collection<String> names) {
+            cacheNames.addAll(names);
             return this;
         }
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration;
+import org.springframework.boot.cache.autoconfigure.RedisCacheManagerBuilderCustomizer;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cache.Cache;
@@ -22,6 +23,7 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.core.OverridingClassLoader;
+import org.springframework.data.redis.cache.RedisCacheConfiguration;
 
 class HoldfastCacheAutoConfigurationTest {
 
@@ -78,6 +80,19 @@ class HoldfastCacheAutoConfigurationTest {
                 .withBean("own", CacheManager.class, ConcurrentMapCacheManager::new)
                 .run(context ->
                         assertThat(context).hasSingleBean(CacheManager.class).hasBean("own"));
+    }
+
+    @Test
+    void beansThatConfigureRedisCachesGetWarnings() {
+        try (var log = new CapturedLog(IgnoredCacheSettings.class)) {
+            enabled()
+                    .withBean(RedisCacheConfiguration.class, RedisCacheConfiguration::defaultCacheConfig)
+                    .withBean(RedisCacheManagerBuilderCustomizer.class, () -> builder -> {})
+                    .run(context -> assertThat(context).hasSingleBean(HoldfastCacheManager.class));
+            assertThat(log.containing("RedisCacheConfiguration has no effect")).hasSize(1);
+            assertThat(log.containing("RedisCacheManagerBuilderCustomizer has no effect"))
+                    .hasSize(1);
+        }
     }
 
     @Test

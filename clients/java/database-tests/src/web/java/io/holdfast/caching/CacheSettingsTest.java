@@ -1,0 +1,242 @@
+package io.holdfast.caching;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.spring.HoldfastAutoConfiguration;
+import io.holdfast.spring.HoldfastCacheAutoConfiguration;
+import io.holdfast.spring.HoldfastCacheManager;
+import io.holdfast.web.SharedNode;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import javax.cache.Caching;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.support.NoOpCacheManager;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.util.ClassUtils;
+
+/** Tests that Spring Boot's cache settings are obeyed or reported, on versions 4 and 3.5. */
+@Timeout(300)
+@Isolated("reads the log, and uses the JVM's JCache manager")
+class CacheSettingsTest {
+
+    @EnableCaching
+    static class Application {}
+
+    record SecondLevelCache(javax.cache.CacheManager manager) {}
+
+    private static final String PROVIDER = "com.github.benmanes.caffeine.jcache.spi.CaffeineCachingProvider";
+
+    @AutoClose
+    private final Warnings warnings = new Warnings("IgnoredCacheSettings");
+
+    private final ApplicationContextRunner withoutBootCache = new ApplicationContextRunner()
+            .withConfiguration(
+                    AutoConfigurations.of(HoldfastAutoConfiguration.class, HoldfastCacheAutoConfiguration.class))
+            .withUserConfiguration(Application.class)
+            .withPropertyValues(
+                    "holdfast.client.nodes=" + SharedNode.get().addresses()[0],
+                    "holdfast.client.request-limit=1m",
+                    "holdfast.client.cache.enabled=true");
+    private final ApplicationContextRunner application =
+            withoutBootCache.withConfiguration(AutoConfigurations.of(bootClass("CacheAutoConfiguration")));
+
+    CacheSettingsTest() throws IOException {}
+
+    private static Class<?> bootClass(String name) {
+        return Stream.of(
+                        "org.springframework.boot.cache.autoconfigure.",
+                        "org.springframework.boot.autoconfigure.cache.")
+                .filter(prefix -> ClassUtils.isPresent(prefix + name, null))
+                .map(prefix -> ClassUtils.resolveClassName(prefix + name, null))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns the properties of Boot's providers, so that one that Boot adds fails the test. */
+    static Stream<String> providerProperties() {
+        return Stream.of(bootClass("CacheProperties").getDeclaredFields())
+                .filter(provider -> provider.getType().isMemberClass())
+                .flatMap(provider -> Stream.of(provider.getType().getDeclaredFields())
+                        .map(Field::getName)
+                        .map(name -> provider.getName() + "." + DataObjectPropertyName.toDashedForm(name)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("providerProperties")
+    @ValueSource(strings = "type")
+    void propertyOfAnotherProviderGetsOneWarning(String name) {
+        application
+                .withPropertyValues("spring.cache." + name + "=redis")
+                .run(context -> assertThat(context).hasSingleBean(HoldfastCacheManager.class));
+        assertThat(warnings.messages())
+                .singleElement()
+                .asString()
+                .startsWith("spring.cache." + name + " has no effect")
+                .containsPattern("use (holdfast.client|management.metrics)");
+    }
+
+    @Test
+    void typeNoneDisablesCachingWithOrWithoutBootsCacheSupport() {
+        for (var runner : List.of(application, withoutBootCache)) {
+            runner.withPropertyValues("spring.cache.type=NONE")
+                    .run(context ->
+                            assertThat(context).getBean(CacheManager.class).isInstanceOf(NoOpCacheManager.class));
+        }
+        assertThat(warnings.messages()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cache-names=prices,rates", "cache-names[0]=prices"})
+    void namedCachesAreListedBeforeTheirFirstUse(String names) {
+        application.run(context ->
+                context.getBean(CacheManager.class).getCache("prices").put("tea", 3));
+        application.withPropertyValues("spring.cache." + names).run(context -> {
+            var manager = context.getBean(CacheManager.class);
+            manager.getCacheNames().forEach(name -> manager.getCache(name).invalidate());
+            assertThat(manager.getCache("prices").get("tea")).isNull();
+            assertThat(manager.getCacheNames()).doesNotHaveDuplicates();
+        });
+        assertThat(warnings.messages()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "caches.user:roles.ttl",
+                "caches.user.roles.ttl",
+                "caches.users.time-to-live",
+                "defaults.time-to-live"
+            })
+    void optionThatDoesNotReachItsCacheGetsOneWarning(String option) {
+        withProperties(Map.of("holdfast.client.cache." + option, "1s"))
+                .run(context -> assertThat(context).hasNotFailed());
+        assertThat(warnings.messages()).singleElement().asString().contains(option, "brackets");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"user:roles", "user.roles", "user_Roles-2"})
+    void optionWithTheNameInBracketsReachesItsCache(String name) {
+        var option = "holdfast.client.cache.caches[" + name + "].cache-null-values";
+        assertNullIsNotCached(withProperties(Map.of(option, "false")), name);
+    }
+
+    @Test
+    void optionWithAPlainNameReachesItsCache() {
+        var option = "holdfast.client.cache.caches.user_Roles-2.cacheNullValues";
+        assertNullIsNotCached(withProperties(Map.of(option, "false")), "user_Roles-2");
+        var variable = "HOLDFAST_CLIENT_CACHE_CACHES_USERS_CACHE_NULL_VALUES";
+        assertNullIsNotCached(withVariables(Map.of(variable, "false")), "users");
+    }
+
+    @Test
+    void environmentVariablesWithoutEffectGetWarnings() {
+        withVariables(Map.of(
+                        "SPRING_CACHE_REDIS_TIME_TO_LIVE", "1s",
+                        "HOLDFAST_CLIENT_CACHE_CACHES_USER_ROLES_TTL", "1s",
+                        "HOLDFAST_CLIENT_CACHE_CACHES_USERSBYLOGIN_TTL", "1s"))
+                .run(context -> context.getBean(CacheManager.class).getCache("usersByLogin"));
+        assertThat(warnings.messages())
+                .satisfiesExactly(
+                        warning -> assertThat(warning).contains("redis.time-to-live", "defaults.ttl"),
+                        warning -> assertThat(warning).contains("USER_ROLES_TTL"),
+                        warning -> assertThat(warning).contains("caches[usersByLogin]"));
+    }
+
+    @Test
+    void injectedJCacheManagerHasBootsSettingsWhileSpringsCachesUseHoldfast(@TempDir Path directory)
+            throws IOException {
+        var config = Files.writeString(directory.resolve("regions.conf"), "caffeine.jcache.region {}");
+        var manager = new AtomicReference<javax.cache.CacheManager>();
+        application
+                .withPropertyValues(
+                        "spring.cache.jcache.config=" + config.toUri(), "spring.cache.jcache.provider=" + PROVIDER)
+                .withBean(SecondLevelCache.class)
+                .run(context -> {
+                    assertThat(context).getBean(CacheManager.class).isInstanceOf(HoldfastCacheManager.class);
+                    manager.set(context.getBean(SecondLevelCache.class).manager());
+                    assertThat(manager.get().getCache("region")).isNotNull();
+                });
+        assertThat(manager.get().isClosed()).isTrue();
+        assertThat(warnings.messages()).isEmpty();
+    }
+
+    /** The contexts of a test suite share the JVM's JCache manager. */
+    @Test
+    void twoContextsWithCacheNamesCanInjectTheJCacheManager() {
+        var runner =
+                application.withPropertyValues("spring.cache.cache-names=users").withBean(SecondLevelCache.class);
+        runner.run(first -> runner.run(second -> assertThat(second).hasNotFailed()));
+    }
+
+    @Test
+    void jCacheManagerExistsWhileCachingIsDisabled() {
+        application
+                .withPropertyValues("spring.cache.type=none")
+                .withBean(SecondLevelCache.class)
+                .run(context -> assertThat(context).hasSingleBean(javax.cache.CacheManager.class));
+    }
+
+    @Test
+    void jCacheManagerIsNotAddedBesideTheApplicationsOrWithoutAProvider() {
+        application
+                .withBean(
+                        "own",
+                        javax.cache.CacheManager.class,
+                        () -> Caching.getCachingProvider().getCacheManager())
+                .run(context -> assertThat(context)
+                        .getBeanNames(javax.cache.CacheManager.class)
+                        .containsExactly("own"));
+        var withoutProvider =
+                new FilteredClassLoader(new ClassPathResource("META-INF/services/javax.cache.spi.CachingProvider"));
+        application
+                .withClassLoader(withoutProvider)
+                .run(context -> assertThat(context).doesNotHaveBean(javax.cache.CacheManager.class));
+    }
+
+    private void assertNullIsNotCached(ApplicationContextRunner runner, String name) {
+        runner.run(context -> {
+            var cache = context.getBean(CacheManager.class).getCache(name);
+            cache.put("nobody", null);
+            assertThat(cache.get("nobody")).isNull();
+        });
+        assertThat(warnings.messages()).isEmpty();
+    }
+
+    /** Unlike {@code withPropertyValues}, this does not split a name at a colon. */
+    private ApplicationContextRunner withProperties(Map<String, Object> properties) {
+        return withSource(new MapPropertySource("file", properties));
+    }
+
+    private ApplicationContextRunner withVariables(Map<String, Object> variables) {
+        var name = "test-" + StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
+        return withSource(new SystemEnvironmentPropertySource(name, variables));
+    }
+
+    private ApplicationContextRunner withSource(PropertySource<?> source) {
+        return application.withInitializer(
+                context -> context.getEnvironment().getPropertySources().addFirst(source));
+    }
+}
