@@ -47,7 +47,10 @@ public final class Message {
         return with("group", name);
     }
 
-    /** Sets an id by which the queue drops duplicates within its deduplication window, 10 minutes by default. */
+    /**
+     * Sets an id by which the queue drops duplicates within its deduplication window, 10 minutes by default. A different
+     * message with the same id is rejected with the code {@code deduplication-id-reused}.
+     */
     public Message deduplicationId(String id) {
         return with("deduplicationId", id);
     }
@@ -57,7 +60,7 @@ public final class Message {
         return with("priority", priority);
     }
 
-    /** Sets the delay before the message can be received. */
+    /** Sets the delay before the message can be received. Sending fails if it is negative. */
     public Message delay(Duration time) {
         return with("delay", time);
     }

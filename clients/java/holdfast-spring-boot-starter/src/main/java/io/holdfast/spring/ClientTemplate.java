@@ -18,9 +18,10 @@ final class ClientTemplate implements HoldfastTemplate {
     private final String lockPrefix;
     private final TransactionWarning earlySend = new TransactionWarning(
             "A message was sent to {} inside a transaction, so it can arrive before the commit or despite a rollback;"
-                    + " use HoldfastTemplate.sendAfterCommit or an outbox");
+                    + " unless the caller is the relay of an outbox, use HoldfastTemplate.sendAfterCommit or an outbox");
     private final TransactionWarning earlyPublication = new TransactionWarning(
-            "A message was published to {} inside a transaction; use HoldfastTemplate.publishAfterCommit or an outbox");
+            "A message was published to {} inside a transaction; unless the caller is the relay of an outbox,"
+                    + " use HoldfastTemplate.publishAfterCommit or an outbox");
 
     ClientTemplate(QueueResolver queues, MessageMapper mapper, Locks locks, String lockPrefix) {
         this.queues = queues;
