@@ -141,13 +141,14 @@ public final class FillLeases implements LeaderResponder, UsageSource {
      */
     private @Nullable CacheResult release(LeaderContext leaderContext, CacheKey key, FillLease sent, Request request) {
         var lease = new FillLease(sent.term(), Math.abs(sent.number()), sent.basis());
-        var issued = find(key, lease, leaderContext.term());
+        long term = leaderContext.term();
+        var issued = find(key, lease, term);
         if (issued != null && !issued.isOf(principal(request))) {
             return refuse(Reason.FILL_FOREIGN);
         }
         long now = nanos.getAsLong();
-        if (issued != null && issued.state() != State.RETURNED && sent.number() > 0) {
-            failedLoads.record(key, lease.number(), numbers.get(), now);
+        if (sent.number() > 0) {
+            failedLoads.record(key, lease.term() == term ? lease.number() : 0, numbers.get(), now);
         }
         given.computeIfPresent(
                 key,

@@ -226,12 +226,13 @@ class FillLeasesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"returned", "expired", "refused"})
+    @ValueSource(strings = {"returned", "expired", "refused", "of an earlier term"})
     void secondUnusedLeaseInARowAdmitsAllCallersForFiveSeconds(String first) {
         var lease = granted();
         switch (first) {
             case "expired" -> nanos += 10 * SECONDS;
             case "refused" -> assertThat(fill(lease)).isNull();
+            case "of an earlier term" -> term++;
             default -> {}
         }
         if (!first.equals("expired")) {
@@ -262,7 +263,7 @@ class FillLeasesTest {
         switch (between) {
             case "success" -> fill(granted());
             case "pause" -> nanos += 5 * SECONDS;
-            case "many other keys" -> returnOthers(FailedLoads.KEYS_MAX);
+            case "many other keys" -> returnOthers(FailedLoads.KEYS_MAX, first);
             default -> {}
         }
         apply(new Delete(ALICE, CacheCommand.ANY_VERSION));
@@ -276,23 +277,26 @@ class FillLeasesTest {
         assertThat(ask()).isInstanceOf(FillPending.class);
     }
 
-    private void returnOthers(int count) {
+    private void returnOthers(int count, FillLease lease) {
         for (int i = 0; i < count; i++) {
-            var key = new CacheKey(ALICE.cache(), "key" + i);
-            var granted = (FillGranted)
-                    desk.answer(leaderContext, new Request(null, 0, null, new GrantFill(key, "", 0, 10_000)));
-            desk.answer(leaderContext, new Request(null, 0, null, new ReturnFill(key, granted.lease())));
+            var returned = new ReturnFill(new CacheKey(ALICE.cache(), "key" + i), lease);
+            desk.answer(leaderContext, new Request(null, 0, null, returned));
         }
     }
 
-    @Test
-    void unknownLeasesAreNoFailures() {
-        var lease = granted();
-        for (int i = 1; i <= 3; i++) {
-            giveBack("", new FillLease(term, lease.number() + i, lease.basis()));
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void overtakenLoadsAdmitAllCallersOnlyIfTheyFail(boolean fails) {
+        var running = granted();
+        for (int i = 0; i < 3; i++) {
+            apply(new Delete(ALICE, CacheCommand.ANY_VERSION));
+            var next = granted();
+            var returned = fails ? new ReturnFill(ALICE, running) : FillLeases.returnVoid(ALICE, running);
+            desk.answer(leaderContext, new Request(null, 0, null, returned));
+            running = next;
         }
 
-        assertThat(ask()).isInstanceOf(FillPending.class);
+        assertThat(ask()).isInstanceOf(fails ? FillGranted.class : FillPending.class);
     }
 
     @Test

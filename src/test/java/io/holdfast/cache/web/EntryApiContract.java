@@ -283,9 +283,6 @@ abstract class EntryApiContract {
             assertThat(put(alice, "old", "Fill-Lease", lease, "Cache-Tag", "people")
                             .code())
                     .isEqualTo("fill-lease-void");
-            // A client may return the lease although it has ended.
-            var _ = http.send(
-                    http.request(alice + "/fill-lease", "Fill-Lease", lease).DELETE());
         }
     }
 
