@@ -85,6 +85,8 @@ async def task(event: str, cancelled: threading.Event | None = None, **fields: o
 def body(c: Json) -> object:
     if "native" in c:
         return {"nan": {"a": [float("nan")]}, "opaque": {"a": [{1}]}, "surrogate": "a\ud800"}[c["native"]]
+    if "size" in c:
+        return "x" * int(c["size"])
     if "type" in c:
         return hf.Content(c["text"].encode(), c["type"])
     return base64.b64decode(c["base64"]) if "base64" in c else c.get("json", c.get("text"))
@@ -164,6 +166,20 @@ async def load(c: Json) -> object:
 
     loader = callback(lambda: task("loading", of=c["id"]))
     return await call(get, functools.partial(get, loader) if c.get("nested") else loader)
+
+
+def batch_keys(c: Json) -> list[str]:
+    return c["keys"] if "keys" in c else [f"{c['key']}{number}" for number in range(c["count"])]
+
+
+async def set_many(c: Json) -> list[str]:
+    entries = c["entries"] if "entries" in c else [c | {"key": key} for key in batch_keys(c)]
+    values = {entry["key"]: body(entry) for entry in entries}
+    try:
+        await call(client.cache(c["name"]).set_many, values, **pick(c, "ttl", "tags"))
+    except hf.BatchError as error:
+        return [key for key, result in zip(values, error.results, strict=True) if isinstance(result, Exception)]
+    return []
 
 
 def fork(inherited: Any, name: str) -> None:
@@ -257,6 +273,25 @@ async def perform(c: Json) -> Json:
             return {"done": await call(client.cache(name).set, key, body(c), **options)}
         case "delete":
             return {"done": await call(client.cache(name).delete, key, if_version=version)}
+        case "remove":
+            return {"existed": await call(client.cache(name).remove, key)}
+        case "getMany":
+            found = await call(client.cache(name).get_many, batch_keys(c))
+            return {"count": len(found), "entries": {key: shown(found[key]) for key in found if "keys" in c}}
+        case "setMany":
+            return {"refused": await set_many(c)}
+        case "deleteMany":
+            await call(client.cache(name).delete_many, batch_keys(c))
+        case "deletePrefix":
+            return {"count": await call(client.cache(name).delete_prefix, c["prefix"])}
+        case "clear":
+            await call(client.cache(name).clear)
+        case "keys":
+            keys = await call(client.cache(name).keys, **pick(c, "prefix"))
+            return {"count": len(keys), "keys": keys}
+        case "increment" if c.get("ifPresent"):
+            value = await call(client.cache(name).increment_existing, key, int(c["by"]))
+            return {} if value is None else {"value": str(value)}
         case "increment":
             return {"value": str(await call(client.cache(name).increment, key, int(c["by"])))}
         case "purge":

@@ -42,7 +42,7 @@ def test_released_api_is_intact() -> None:
     [
         ("pyproject.toml", '"holdfast-client"', '"other"', "distribution holdfast-client"),
         ("__init__.py", '"Topic",', "", "export Topic: Topic"),
-        ("_blocking.py", "purge =", "clear =", "Cache.purge requires ()"),
+        ("_blocking.py", "purge =", "evict =", "Cache.purge requires ()"),
         ("_blocking.py", "lock, Hold)", "lock, Leadership)", "Holdfast.lock returns Hold"),
         ("_client.py", "shared", "read", "Holdfast.lock(shared) accepts bool"),
         ("_client.py", "bool = False", "bool = True", "Holdfast.lock(shared) defaults to False"),

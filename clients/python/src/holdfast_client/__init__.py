@@ -14,11 +14,12 @@ from ._blocking import (
     Topic,
     Worker,
 )
-from ._cache import AsyncCache, CacheSettings, Entry
+from ._cache import AsyncCache, CacheSettings
 from ._client import AsyncHoldfast
 from ._config import ClientOptions
 from ._coordination import AsyncCandidacy, AsyncElection, AsyncGroup, AsyncMembership, AsyncSemaphore, Leader, Member
 from ._delivery import Message
+from ._entries import Entry
 from ._errors import (
     BatchError,
     BusyError,

@@ -1,7 +1,7 @@
 """The blocking API. Each class wraps its asynchronous counterpart, and shares its signatures and documentation."""
 
 import functools
-from collections.abc import AsyncGenerator, Callable, Iterable, Iterator, Sequence
+from collections.abc import AsyncGenerator, Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, Concatenate, Generic, Self, TypeVar, Unpack
 
 from ._cache import AsyncCache, Load
@@ -11,6 +11,7 @@ from ._config import ClientOptions
 from ._context import CLOSE_SECONDS
 from ._coordination import AsyncCandidacy, AsyncElection, AsyncGroup, AsyncMembership, AsyncSemaphore
 from ._delivery import Message
+from ._entries import Entry, stored_keys
 from ._errors import GrantLostError, HoldfastError
 from ._grants import AsyncGrant, AsyncHold, AsyncLeadership, GrantState, is_stop_request, thread_or_task
 from ._outgoing import SendOptions, as_items
@@ -281,8 +282,13 @@ class Cache(_Wrapper[AsyncCache]):
     define = _blocking(AsyncCache.define)
     update = _blocking(AsyncCache.update)
     get = _blocking(AsyncCache.get)
+    keys = _blocking(AsyncCache.keys)
     delete = _blocking(AsyncCache.delete)
+    remove = _blocking(AsyncCache.remove)
+    delete_prefix = _blocking(AsyncCache.delete_prefix)
+    clear = _blocking(AsyncCache.clear)
     increment = _blocking(AsyncCache.increment)
+    increment_existing = _blocking(AsyncCache.increment_existing)
     purge = _blocking(AsyncCache.purge)
     watch = _iterating(AsyncCache.watch)
 
@@ -302,6 +308,19 @@ class Cache(_Wrapper[AsyncCache]):
         return block(
             self._inner.set(key, content, ttl=ttl, tags=tags, if_absent=if_absent, if_version=if_version, guard=guard)
         )
+
+    def get_many(self, keys: Iterable[str]) -> dict[str, Entry]:
+        """Returns the entries that exist, by key. They are not one consistent snapshot."""
+        return block(self._inner.get_many(list(stored_keys(keys))))
+
+    def set_many(self, values: Mapping[str, object], *, ttl: Duration | None = None, tags: Sequence[str] = ()) -> None:
+        """Stores values independently of each other. If any is refused, raises `BatchError` after storing the rest."""
+        contents = {key: self._inner._context.encode(value) for key, value in values.items()}
+        block(self._inner.set_many(contents, ttl=ttl, tags=tags))
+
+    def delete_many(self, keys: Iterable[str]) -> None:
+        """Deletes the entries, if any, independently of each other."""
+        block(self._inner.delete_many(list(stored_keys(keys))))  # a generator runs on this thread
 
     def get_or_load(
         self, key: str, load: Callable[[], object], *, ttl: Duration | None = None, tags: Sequence[str] = ()

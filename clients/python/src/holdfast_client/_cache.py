@@ -1,17 +1,27 @@
 import asyncio
-import base64
 import json
 import math
 import re
-from collections.abc import AsyncGenerator, Awaitable, Callable, Iterator, Sequence
+from collections.abc import AsyncGenerator, Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
-from dataclasses import dataclass
 from time import monotonic
 from typing import Any, Literal, TypedDict, Unpack
 
 from ._context import FAREWELL_SECONDS, Context
-from ._errors import OUTAGES, HoldfastError
+from ._entries import (
+    MISSES,
+    BatchRead,
+    Entry,
+    checked_tags,
+    delete_batches,
+    entry_of,
+    entry_of_row,
+    entry_path,
+    put_batches,
+    stored_keys,
+)
+from ._errors import OUTAGES, BatchError, HoldfastError, from_problem
 from ._grants import GrantState, fence
 from ._http import Response
 from ._runtime import Resource, log, on_private_loop, spawn
@@ -19,10 +29,11 @@ from ._session import RETRY_SECONDS
 from ._transport import Lane, Request
 from ._values import Content, Duration, Json, decoded_by, members, merge_patch, segment
 
-_MISSES = ("entry-unknown", "entry-absent")
 _FILL_WAIT_SECONDS = 5
 _LONG_WAIT_SECONDS = 20
 _ANY_AGE_SECONDS = 365 * 24 * 3600
+_PAGE_MAX = 500
+_IF_PRESENT = {"If-Match": "*"}
 
 
 class CacheSettings(TypedDict, total=False):
@@ -36,12 +47,6 @@ class CacheSettings(TypedDict, total=False):
     copies: Literal["all", "leader-region"]
     client_copies: bool
     backing: Literal["none", "redis"]
-
-
-@dataclass(frozen=True)
-class Entry(Content):
-    version: int
-    stale: bool = False
 
 
 class Load(Resource):
@@ -118,7 +123,7 @@ class FillLease(Load):
         headers = {"Cache-Control": f"max-stale={_ANY_AGE_SECONDS}"}
         request = Request("GET", self._write.path, headers=headers, timeout=FAREWELL_SECONDS, lane=Lane.FILL)
         try:
-            entry = _entry(self._context, await _send(self._context, request))
+            entry = entry_of(self._context.config.serializer, await _send(self._context, request))
         except HoldfastError as error:
             entry = self._found if isinstance(error, OUTAGES) else None
         if entry and entry.stale:
@@ -165,8 +170,26 @@ class AsyncCache:
 
     @on_private_loop
     async def get(self, key: str) -> Entry | None:
-        request = Request("GET", self._at(key), accept=_MISSES)
-        return _entry(self._context, await _send(self._context, request))
+        request = Request("GET", self._at(key), accept=MISSES)
+        return entry_of(self._context.config.serializer, await _send(self._context, request))
+
+    async def get_many(self, keys: Iterable[str]) -> dict[str, Entry]:
+        """Returns the entries that exist, by key. They are not one consistent snapshot."""
+        read = BatchRead(self._path, keys, self._context.config.serializer)
+        for request in read.requests():
+            read.add(await _send(self._context, request))
+        return read.entries()
+
+    async def keys(self, prefix: str = "") -> list[str]:
+        """Lists the keys with a prefix, in order. A key that is stored as a digest is listed as that digest."""
+        query: Json = {"prefix": prefix, "limit": _PAGE_MAX}
+        keys: list[str] = []
+        while True:
+            page = (await _send(self._context, Request("GET", f"{self._path}/entries", query=query))).json()
+            keys += [row["key"] for row in page["keys"] if row["state"] == "present"]
+            if not page.get("cursor"):
+                return keys
+            query = query | {"cursor": page["cursor"]}
 
     async def set(
         self,
@@ -186,14 +209,59 @@ class AsyncCache:
             request.headers = {**request.headers, "If-None-Match": "*"}
         return await self._change(request, if_version, guard)
 
+    async def set_many(
+        self, values: Mapping[str, object], *, ttl: Duration | None = None, tags: Sequence[str] = ()
+    ) -> None:
+        """Stores values independently of each other. If any is refused, raises `BatchError` after storing the rest."""
+        stored = stored_keys(values)
+        contents = {stored[key]: self._context.encode(value) for key, value in values.items()}
+        refused = await self._change_all("batch-put", put_batches(contents, ttl, tags))
+        if refused:
+            cause = next(iter(refused.values()))
+            error = BatchError(f"not all entries were stored: {cause}", cause.code, cause.status)
+            error.results = [refused.get(stored[key], key) for key in values]
+            raise error from cause
+
     async def delete(self, key: str, *, if_version: int | None = None, guard: GrantState | None = None) -> bool:
         """Deletes the entry, if any. Returns False if `if_version` prevented that."""
         return await self._change(Request("DELETE", self._at(key)), if_version, guard)
+
+    async def remove(self, key: str) -> bool:
+        """Deletes the entry, and returns whether it existed. If it did not, that takes a second request."""
+        existed = await self._change(Request("DELETE", self._at(key), headers=_IF_PRESENT), None, None)
+        if not existed:
+            await self.delete(key)  # a refused delete does not void a running load
+        return existed
+
+    async def delete_many(self, keys: Iterable[str]) -> None:
+        """Deletes the entries, if any, independently of each other."""
+        if refused := await self._change_all("batch-delete", delete_batches(keys)):
+            raise next(iter(refused.values()))
+
+    async def delete_prefix(self, prefix: str) -> int:
+        """Deletes the entries with a prefix, and returns their number. Entries that are being loaded may remain."""
+        deleted, more = 0, True
+        while more:
+            request = Request("DELETE", f"{self._path}/entries", query={"prefix": prefix})
+            result = (await _send(self._context, request)).json()
+            deleted, more = deleted + result["deleted"], result["more"]
+        return deleted
+
+    async def clear(self) -> None:
+        """Deletes all entries. This requires the role `operator`."""
+        await _send(self._context, Request("POST", f"{self._path}/clear"))
 
     async def increment(self, key: str, by: int = 1, *, ttl: Duration | None = None) -> int:
         """Adds to a counter atomically, and returns its value. `ttl` applies to a new counter."""
         request = Request("POST", f"{self._at(key)}/increment", {"by": by}, query=members(ttl=ttl))
         return int((await _send(self._context, request)).json()["value"])
+
+    async def increment_existing(self, key: str, by: int = 1) -> int | None:
+        """Like `increment`, but returns None instead of creating a counter."""
+        path = f"{self._at(key)}/increment"
+        request = Request("POST", path, {"by": by}, headers=_IF_PRESENT, accept=("version-differs",))
+        response = await _send(self._context, request)
+        return int(response.json()["value"]) if response.status < 300 else None
 
     async def purge(self, *tags: str) -> None:
         """Deletes all entries that have one of the tags."""
@@ -239,12 +307,12 @@ class AsyncCache:
         warn_at = monotonic() + _LONG_WAIT_SECONDS
         while True:
             prefer = {"Prefer": f"wait={wait}"}
-            request = Request("GET", write.path, headers=prefer, accept=_MISSES, wait=wait, lane=lane)
+            request = Request("GET", write.path, headers=prefer, accept=MISSES, wait=wait, lane=lane)
             response = await _send(self._context, request)
             if lease := response.headers.get("fill-lease"):
-                return FillLease(self._context, write, lease, _entry(self._context, response))
+                return FillLease(self._context, write, lease, entry_of(self._context.config.serializer, response))
             if response.status < 300 or response.json()["code"] == "entry-absent":
-                return _entry(self._context, response)
+                return entry_of(self._context.config.serializer, response)
             # An outer loader may be waiting for this call, or may only have started it in the background.
             if wait and any(load.holds_lease(self._context, write.path) for load in _enclosing_loads.get()):
                 return Load(self._context, write)
@@ -256,20 +324,13 @@ class AsyncCache:
             wait, lane = _FILL_WAIT_SECONDS, Lane.FILL_WAIT
 
     async def _view(self, view: Json) -> dict[str, Entry]:
-        entries = {}
-        for row in view["entries"]:
-            data, content_type = base64.b64decode(row["value"]), row.get("contentType") or ""
-            entry = Entry(data, content_type, int(row["version"]), row["stale"])
-            entries[row["key"]] = decoded_by(self._context.config.serializer, entry)
-        return entries
+        return {row["key"]: entry_of_row(self._context.config.serializer, row, row["stale"]) for row in view["entries"]}
 
     def _at(self, key: str) -> str:
-        return f"{self._path}/entries/{segment(key)}"
+        return entry_path(self._path, key)
 
     def _write(self, key: str, ttl: Duration | None, tags: Sequence[str]) -> Request:
-        tags = tags if isinstance(tags, str) else list(tags)  # the check would exhaust an iterator
-        if isinstance(tags, str) or not all(isinstance(tag, str) and tag.isprintable() for tag in tags):
-            raise ValueError(f"tags must be a list of printable strings, not {tags!r}")
+        tags = checked_tags(tags)
         headers = {"Cache-Tag": " ".join(json.dumps(tag, ensure_ascii=False) for tag in tags)} if tags else {}
         return Request("PUT", self._at(key), query=members(ttl=ttl), headers=headers)
 
@@ -278,17 +339,21 @@ class AsyncCache:
         request.headers, request.accept = {**request.headers, **condition, **fence(guard)}, ("version-differs",)
         return (await _send(self._context, request)).status < 300
 
+    async def _change_all(self, action: str, batches: Iterable[list[Json]]) -> dict[str, HoldfastError]:
+        """Returns the errors of the refused items, by key."""
+        refused: dict[str, HoldfastError] = {}
+        for items in batches:
+            request = Request("POST", f"{self._path}/entries/{action}", {"items": items})
+            try:
+                results = (await _send(self._context, request)).json()["items"]
+                refused |= {row["key"]: from_problem(row["status"], row) for row in results if row["status"] >= 300}
+            except HoldfastError as error:
+                if error.status != 413:
+                    raise
+                refused |= {item["key"]: error for item in items}  # one value can exceed the limit of a request
+        return refused
+
 
 @on_private_loop
 async def _send(context: Context, request: Request) -> Response:
     return await context.process.caches.send(request)
-
-
-def _entry(context: Context, response: Response) -> Entry | None:
-    if response.status >= 300:
-        return None
-    headers = response.headers
-    version = int(headers["etag"].removeprefix("W/").strip('"'))
-    stale = "detail=stale" in headers.get("cache-status", "")
-    entry = Entry(response.content, headers.get("content-type", ""), version, stale)
-    return decoded_by(context.config.serializer, entry)

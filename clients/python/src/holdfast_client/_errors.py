@@ -43,7 +43,7 @@ class ClosedError(HoldfastError):
 
 
 class BatchError(HoldfastError):
-    """Some messages failed. `results` has the id or the error of each message, in order."""
+    """Some messages or cache entries failed. `results` has the id or key of each, or its error, in order."""
 
     results: Sequence[str | HoldfastError] = ()
 

@@ -75,6 +75,8 @@ class Request:
     route: Route = field(default_factory=Route)
     lane: Lane = Lane.CALL
     outlives_client: bool = False
+    read_only: bool = False
+    """Whether it changes nothing, although it is no GET."""
     key: str = field(default_factory=lambda: uuid.uuid4().hex)
     sent: float = 0
     """When it was first admitted, or 0."""
@@ -306,7 +308,7 @@ def _classify(node: Node, request: Request, response: Response) -> Response | Fa
 def _give_up(request: Request, failure: Failure, misconfigured: bool) -> HoldfastError:
     message = f"{request.method} {request.path} failed: {failure.detail}"
     # An unused session expires harmlessly.
-    if request.uncertain and request.method != "GET" and request.path != "sessions":
+    if request.uncertain and request.method != "GET" and not request.read_only and request.path != "sessions":
         return OutcomeUnknownError(f"{message}; it may have taken effect, so check the state", "outcome-unknown")
     if misconfigured:
         return ConfigurationError(f"{message}; check the addresses and certificates", "unavailable")

@@ -144,12 +144,16 @@ def seconds(name: str, duration: Duration) -> float:
     return value
 
 
-def segment(name: str) -> str:
+def valid_name(name: str) -> str:
     if not isinstance(name, str):
         raise TypeError(f"a name or key must be a str, not {name!r}")
     if name in ("", ".", ".."):
         raise ValueError(f"{name!r} cannot be a name or key, because it would be removed from the URL")
-    return quote(name, safe="")
+    return name
+
+
+def segment(name: str) -> str:
+    return quote(valid_name(name), safe="")
 
 
 def members(**options: Any) -> Json:
