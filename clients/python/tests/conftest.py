@@ -11,7 +11,6 @@ from stub_node import StubNode
 from support import LONG_TIMEOUTS, Launcher
 
 from holdfast_client import Holdfast, Queue
-from holdfast_client.testing import DisposableNode
 
 pytest_plugins = ["holdfast_client.pytest_plugin"]
 
@@ -19,9 +18,10 @@ TESTS = Path(__file__).parent
 os.environ.setdefault("HOLDFAST_JAR", str(TESTS.parents[2] / "target/holdfast.jar"))
 
 
-@pytest.fixture
-def url(holdfast_node: DisposableNode) -> str:
-    return holdfast_node.url
+@pytest.fixture(scope="session")
+def url(request: pytest.FixtureRequest) -> str:
+    """The tests that run under another interpreter share the node of their parent."""
+    return os.environ.get("HOLDFAST_TEST_URL") or str(request.getfixturevalue("holdfast_node").url)
 
 
 @pytest.fixture

@@ -11,7 +11,7 @@ from support import TIMEOUT
 from holdfast_client import AsyncHoldfast, HoldfastError, OutcomeUnknownError, UnavailableError
 from holdfast_client._config import Config
 from holdfast_client._connections import Endpoint
-from holdfast_client._http import _Codec
+from holdfast_client._http import Codec
 from holdfast_client._transport import Lane, Request, Transport
 
 HEAD = b"HTTP/1.1 200 OK\r\nHoldfast-Node: n1\r\n"
@@ -132,10 +132,10 @@ def test_purge_continues_until_it_is_complete() -> None:
 
 
 @pytest.fixture
-def codec() -> _Codec:
+def codec() -> Codec:
     codec, request = (
-        _Codec(),
-        Endpoint("http://[::1]:81/a b", Config("http://node", {}).tls).request("GET", "/c", {}, b""),
+        Codec(),
+        Endpoint("http://[::1]:81/a b", Config("http://node", {}).tls).request("GET", "/c", {}, b"").checked(),
     )
     assert codec.encode_head(request) + codec.encode_body(request) == b"GET /a%20b/c HTTP/1.1\r\nHost: [::1]:81\r\n\r\n"
     return codec
@@ -151,12 +151,12 @@ def codec() -> _Codec:
         ([HEAD, b"\r\nok", b""], False),
     ],
 )
-def test_connection_is_reused_only_after_a_clean_response(codec: _Codec, chunks: list[bytes], reusable: bool) -> None:
+def test_connection_is_reused_only_after_a_clean_response(codec: Codec, chunks: list[bytes], reusable: bool) -> None:
     [response] = filter(None, map(codec.decode, chunks))
     assert (response.content, codec.reusable) == (b"ok", reusable)
 
 
 @pytest.mark.parametrize("data", [b"", b"not HTTP\r\n\r\n", HEAD + b"Content-Length: 9\r\n\r\nshort"])
-def test_incomplete_response_is_a_connection_error(codec: _Codec, data: bytes) -> None:
+def test_incomplete_response_is_a_connection_error(codec: Codec, data: bytes) -> None:
     with pytest.raises(ConnectionError):
         list(map(codec.decode, [data, b""]))

@@ -1,5 +1,6 @@
 """The blocking API. Each class wraps its asynchronous counterpart, and shares its signatures and documentation."""
 
+import asyncio
 import functools
 from collections.abc import AsyncGenerator, Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, Concatenate, Generic, Self, TypeVar, Unpack
@@ -11,14 +12,16 @@ from ._config import ClientOptions
 from ._context import CLOSE_SECONDS
 from ._coordination import AsyncCandidacy, AsyncElection, AsyncGroup, AsyncMembership, AsyncSemaphore
 from ._delivery import Message
-from ._entries import Entry, stored_keys
+from ._entries import BatchRead, Entry, entry_of, stored_keys
 from ._errors import GrantLostError, HoldfastError
 from ._grants import AsyncGrant, AsyncHold, AsyncLeadership, GrantState, is_stop_request, thread_or_task
+from ._http import Response
 from ._outgoing import SendOptions, as_items
 from ._queues import AsyncQueue, AsyncTopic, ScheduleOptions
 from ._runtime import Coro, P, R, T, block
 from ._signals import sigterm_event
 from ._summaries import ScheduleStatus
+from ._transport import Request
 from ._values import Duration, seconds_or_unlimited
 from ._worker import AsyncWorker, run_until, shut_down
 
@@ -218,15 +221,27 @@ class Queue(_Wrapper[AsyncQueue]):
         shutdown_timeout: Duration | None = None,
     ) -> None:
         """Runs a worker until SIGTERM, Ctrl-C or the closing of the client, and lets its handlers finish."""
-        timeout = seconds_or_unlimited("shutdown_timeout", shutdown_timeout)
-        with sigterm_event() as stop:
-            worker = self.worker(
-                handler, concurrency=concurrency, prefetch=prefetch, handler_timeout=handler_timeout
-            )._inner
-            try:
-                block(run_until(worker, stop))
-            finally:
-                block(shut_down(worker, timeout))
+        start = functools.partial(
+            self.worker, handler, concurrency=concurrency, prefetch=prefetch, handler_timeout=handler_timeout
+        )
+        run_workers([start], shutdown_timeout)
+
+
+def run_workers(starts: Sequence[Callable[[], Worker]], shutdown_timeout: Duration | None) -> None:
+    """Runs workers of one client until SIGTERM, Ctrl-C or the closing of the client, and stops them together."""
+    timeout = seconds_or_unlimited("shutdown_timeout", shutdown_timeout)
+    workers: list[AsyncWorker] = []
+
+    async def shut_down_all() -> None:
+        await asyncio.gather(*(shut_down(worker, timeout) for worker in workers))
+
+    with sigterm_event() as stop:
+        try:
+            for start in starts:
+                workers.append(start()._inner)
+            block(run_until(workers[0], stop))
+        finally:
+            block(shut_down_all())
 
 
 class Topic(_Wrapper[AsyncTopic]):
@@ -281,7 +296,6 @@ class Cache(_Wrapper[AsyncCache]):
     create = _blocking(AsyncCache.create)
     define = _blocking(AsyncCache.define)
     update = _blocking(AsyncCache.update)
-    get = _blocking(AsyncCache.get)
     keys = _blocking(AsyncCache.keys)
     delete = _blocking(AsyncCache.delete)
     remove = _blocking(AsyncCache.remove)
@@ -291,6 +305,9 @@ class Cache(_Wrapper[AsyncCache]):
     increment_existing = _blocking(AsyncCache.increment_existing)
     purge = _blocking(AsyncCache.purge)
     watch = _iterating(AsyncCache.watch)
+
+    def get(self, key: str) -> Entry | None:
+        return entry_of(self._inner._context.config.serializer, self._read(self._inner._read(key)))
 
     def set(
         self,
@@ -311,7 +328,10 @@ class Cache(_Wrapper[AsyncCache]):
 
     def get_many(self, keys: Iterable[str]) -> dict[str, Entry]:
         """Returns the entries that exist, by key. They are not one consistent snapshot."""
-        return block(self._inner.get_many(list(stored_keys(keys))))
+        read = BatchRead(self._inner._path, keys, self._inner._context.config.serializer)
+        for request in read.requests():
+            read.add(self._read(request))
+        return read.entries()
 
     def set_many(self, values: Mapping[str, object], *, ttl: Duration | None = None, tags: Sequence[str] = ()) -> None:
         """Stores values independently of each other. If any is refused, raises `BatchError` after storing the rest."""
@@ -339,6 +359,10 @@ class Cache(_Wrapper[AsyncCache]):
                 raise
             block(found.fill(content := found.encode(value)))
             return content and content.value
+
+    def _read(self, request: Request) -> Response:
+        caches = self._inner._context.process.caches
+        return caches.read_directly(request) or block(caches.send(request))
 
 
 class Holdfast(_Closing[AsyncHoldfast]):

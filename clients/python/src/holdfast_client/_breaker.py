@@ -3,6 +3,7 @@
 import asyncio
 from dataclasses import replace
 
+from ._direct import DirectReader
 from ._errors import OUTAGES, HoldfastError, UnavailableError
 from ._http import Response
 from ._runtime import log, spawn
@@ -16,6 +17,14 @@ class CacheBreaker:
     def __init__(self, transport: Transport) -> None:
         self._transport = transport
         self._outages: dict[str, HoldfastError] = {}
+        self._direct = DirectReader(transport)
+
+    def read_directly(self, request: Request) -> Response | None:
+        """Blocks the calling thread. Returns None if the request must be passed to `send`."""
+        return None if request.path.split("/")[1] in self._outages else self._direct.read(request)
+
+    def close(self) -> None:
+        self._direct.close()
 
     async def send(self, request: Request) -> Response:
         if (timeout := self._transport.config.cache_timeout) is None:

@@ -170,8 +170,7 @@ class AsyncCache:
 
     @on_private_loop
     async def get(self, key: str) -> Entry | None:
-        request = Request("GET", self._at(key), accept=MISSES)
-        return entry_of(self._context.config.serializer, await _send(self._context, request))
+        return entry_of(self._context.config.serializer, await _send(self._context, self._read(key)))
 
     async def get_many(self, keys: Iterable[str]) -> dict[str, Entry]:
         """Returns the entries that exist, by key. They are not one consistent snapshot."""
@@ -328,6 +327,9 @@ class AsyncCache:
 
     def _at(self, key: str) -> str:
         return entry_path(self._path, key)
+
+    def _read(self, key: str) -> Request:
+        return Request("GET", self._at(key), accept=MISSES)
 
     def _write(self, key: str, ttl: Duration | None, tags: Sequence[str]) -> Request:
         tags = checked_tags(tags)

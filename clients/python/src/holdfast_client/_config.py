@@ -52,6 +52,7 @@ class Config:
             raise ValueError("pass the addresses of the nodes, such as http://127.0.0.1:8081, or set HOLDFAST_URL")
         self.urls = [_address(each.strip()) for each in (url.split(",") if isinstance(url, str) else url)]
         self.key = _key_source(options)
+        self.key_may_block = callable(options.get("key"))
         self.tls = _tls_context(options.get("tls"), self.urls)
         self.session_name = options.get("session_name", "python")
         self.session_ttl = seconds("session_ttl", options.get("session_ttl", 15))

@@ -14,7 +14,7 @@ from time import monotonic
 from typing import Any, NamedTuple
 from urllib.parse import quote, urlsplit
 
-from ._http import Connection, Response, WireRequest, wire_request
+from ._http import Connection, DraftRequest, Response, WireRequest
 from ._runtime import completion, race
 from ._threads import submit_native
 
@@ -49,9 +49,14 @@ class Endpoint:
         prefix = posixpath.normpath(parts.path).rstrip("/") if "/." in parts.path else parts.path
         self._prefix = quote(prefix, safe="/%:;=,+!$&'()*")
         self._failures: dict[_Address, float] = {}
+        self.served: tuple[_Address, float] | None = None
+        """The address and the time of the latest response on a pooled connection."""
 
-    def request(self, method: str, target: str, headers: dict[str, str], body: bytes) -> WireRequest:
-        return wire_request(method, self._prefix + target, {"Host": self._authority, **headers}, body)
+    def request(self, method: str, target: str, headers: dict[str, str], body: bytes) -> DraftRequest:
+        headers = {"Host": self._authority, **headers}
+        if body or method not in ("GET", "DELETE"):
+            headers["Content-Length"] = str(len(body))
+        return DraftRequest(method, self._prefix + target, headers, body)
 
     def avoid(self, progress: Progress) -> None:
         """Retires the idle connections, which have probably failed too, and makes new ones try that address last.
@@ -66,6 +71,25 @@ class Endpoint:
         failures = self._failures = {each: self._failures.get(each, -math.inf) for each in addresses}
         attempts = map(self._connect_to, sorted(addresses, key=failures.__getitem__))
         return await race(attempts, _NEXT_ADDRESS_SECONDS, discard=lambda opened: opened[1].close())
+
+    def reconnect(self, age_max: float, timeout: float) -> socket.socket | None:
+        """Opens a blocking connection to the address that has responded within `age_max`, if there is one."""
+        if not self.served or self.served[1] <= max(self.failed_at, monotonic() - age_max):
+            return None
+        address, deadline = self.served[0], monotonic() + timeout
+        stream = socket.socket(address.family, socket.SOCK_STREAM, socket.IPPROTO_TCP)
+        try:
+            stream.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            stream.settimeout(timeout)
+            stream.connect(address.location)
+            if not self._tls:
+                return stream
+            stream.settimeout(max(deadline - monotonic(), 0.001))
+            self._tls.set_alpn_protocols(["http/1.1"])
+            return self._tls.wrap_socket(stream, server_hostname=self._host)
+        except BaseException:
+            stream.close()
+            raise
 
     async def _look_up(self) -> list[_Address]:
         """Returns the addresses with alternating families, so that one family without a route costs little time."""
@@ -120,7 +144,9 @@ class ConnectionPool:
         address, connection = self._take() or await self._endpoint.connect()
         progress.address = address
         try:
-            return await connection.exchange(request)
+            response = await connection.exchange(request)
+            self._endpoint.served = address, connection.used_at
+            return response
         finally:
             if connection.reusable and not self._closed:
                 self._idle.append((address, connection))

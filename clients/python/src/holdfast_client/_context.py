@@ -98,6 +98,7 @@ class Process:
                         Request("DELETE", f"sessions/{session.id}", timeout=FAREWELL_SECONDS, lane=Lane.POLL)
                     )
         self.transport.close()
+        self.caches.close()
 
     async def close_unreferenced(self) -> None:
         """Closes a client that the application has dropped, as soon as its grants are released."""

@@ -22,14 +22,23 @@ class WireRequest(NamedTuple):
     body: bytes
 
 
-def wire_request(method: str, target: str, headers: dict[str, str], body: bytes) -> WireRequest:
-    if body or method not in ("GET", "DELETE"):
-        headers = {**headers, "Content-Length": str(len(body))}
-    fields = [(name.encode(), value.encode()) for name, value in headers.items()]
-    try:
-        return WireRequest(h11.Request(method=method, target=target, headers=fields), body)
-    except h11.LocalProtocolError as error:
-        raise ValueError(f"the request is invalid: {error}") from None
+class DraftRequest(NamedTuple):
+    method: str
+    target: str
+    headers: dict[str, str]
+    body: bytes
+
+    def checked(self) -> WireRequest:
+        fields = [(name.encode(), value.encode()) for name, value in self.headers.items()]
+        try:
+            return WireRequest(h11.Request(method=self.method, target=self.target, headers=fields), self.body)
+        except h11.LocalProtocolError as error:
+            raise ValueError(f"the request is invalid: {error}") from None
+
+    def encode_unchecked(self) -> bytes:
+        """Only for requests without text of the application in their headers."""
+        fields = "".join([f"{name}: {value}\r\n" for name, value in self.headers.items()])
+        return f"{self.method} {self.target} HTTP/1.1\r\n{fields}\r\n".encode() + self.body
 
 
 @dataclass
@@ -57,7 +66,7 @@ def _combined(fields: Iterable[tuple[bytes, bytes]]) -> dict[str, str]:
     return headers
 
 
-class _Codec:
+class Codec:
     """Converts the requests and responses of one connection to and from bytes."""
 
     def __init__(self) -> None:
@@ -107,7 +116,7 @@ class Connection(asyncio.Protocol):
 
     def __init__(self) -> None:
         self.used_at = monotonic()
-        self._codec = _Codec()
+        self._codec = Codec()
         self._outcome: asyncio.Future[Response | Exception] | None = None
         self._closed = False
 

@@ -25,6 +25,10 @@ def _gevent() -> Any:
     return sys.modules["gevent"] if monkey and monkey.is_module_patched("threading") else None
 
 
+def uses_gevent() -> bool:
+    return bool(_gevent())
+
+
 def unpatched(module: str, name: str) -> Any:
     if gevent := _gevent():
         return gevent.monkey.get_original(module, name)

@@ -26,13 +26,13 @@ from ._errors import (
     closed_error,
     from_problem,
 )
-from ._http import Response, WireRequest
+from ._http import DraftRequest, Response, WireRequest
 from ._runtime import in_pool
 from ._values import Content, Json, as_json, as_text
 
 TRANSIENT = (408, 500, 502, 503, 504)
 _AVOID_SECONDS = 60
-_IDLE_SECONDS = 5
+IDLE_SECONDS = 5
 """Shorter than the idle timeouts of nodes and proxies, which could otherwise close a connection as it is reused."""
 
 _CERTIFICATE_ALERT = re.compile("alert [a-z ]*(certificate|unknown ca)")
@@ -72,6 +72,8 @@ class Request:
     wait: float = 0
     """How long the node may block."""
     timeout: float = math.inf
+    spent: float = 0
+    """The part of the timeout that an attempt on the caller's thread has used."""
     route: Route = field(default_factory=Route)
     lane: Lane = Lane.CALL
     outlives_client: bool = False
@@ -120,7 +122,7 @@ class Transport:
         self.config = config
         self.nodes = [Node(url, Endpoint(url, config.tls)) for url in random.sample(config.urls, len(config.urls))]
         self.latest_key = "" if callable(config.key) else config.key
-        self._pools = {node: ConnectionPool(node.endpoint, _IDLE_SECONDS) for node in self.nodes}
+        self._pools = {node: ConnectionPool(node.endpoint, IDLE_SECONDS) for node in self.nodes}
         self._attempts: set[asyncio.Timeout] = set()
         self._lanes = {lane: Admission(asyncio.Semaphore(config.requests_max)) for lane in Lane}
         self._lanes[Lane.POLL] = Admission(asyncio.Semaphore(sys.maxsize))
@@ -146,7 +148,7 @@ class Transport:
 
     async def _retry(self, request: Request, slot: Slot) -> Response:
         timeout = min(request.timeout, self.config.timeout)
-        deadline = monotonic() + timeout + request.wait
+        deadline = monotonic() + timeout + request.wait - request.spent
         backoff, failure = 0.05, Failure("no node served the requests ahead of it")
         while True:
             deadline += await slot.acquire()
@@ -225,11 +227,11 @@ async def attempt(
     current_key: Callable[[], Awaitable[str]],
 ) -> Response | Failure:
     """Sends the request, and once more if the key was rotated. Raises an `OSError` if there is no response."""
-    response = await _exchange(pool, request, _prepare(node, request, key), progress)
+    response = await _exchange(pool, request, draft(node, request, key).checked(), progress)
     if response.status == 401 and (rotated := await current_key()) != key:
         progress.address = None
-        response = await _exchange(pool, request, _prepare(node, request, rotated), progress)
-    return _classify(node, request, response)
+        response = await _exchange(pool, request, draft(node, request, rotated).checked(), progress)
+    return classify(node, request, response)
 
 
 async def _exchange(pool: ConnectionPool, request: Request, outgoing: WireRequest, progress: Progress) -> Response:
@@ -261,7 +263,7 @@ def failure_of(error: OSError, progress: Progress, has_connected: bool) -> Failu
     return Failure(f"cannot be reached ({error!r})", misconfigured=untrusted or not (has_connected or transient))
 
 
-def _prepare(node: Node, request: Request, key: str) -> WireRequest:
+def draft(node: Node, request: Request, key: str) -> DraftRequest:
     headers = {"Holdfast-Routing": "forward", "Accept-Encoding": "identity", **request.headers}
     if request.uncertain:
         headers.update(request.retry_headers)
@@ -276,7 +278,7 @@ def _prepare(node: Node, request: Request, key: str) -> WireRequest:
     return node.endpoint.request(request.method, request.target, headers, data)
 
 
-def _classify(node: Node, request: Request, response: Response) -> Response | Failure:
+def classify(node: Node, request: Request, response: Response) -> Response | Failure:
     """Returns a result or a failure to retry, and raises a final rejection."""
     status, headers = response.status, response.headers
     from_node = "holdfast-node" in headers

@@ -1,0 +1,225 @@
+"""Runs tasks in real worker processes. Under Django 5, `test_django_versions.py` starts this with Django 6."""
+
+import asyncio
+import json
+import os
+import signal
+import subprocess
+import sys
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from datetime import timedelta
+from importlib import import_module
+from pathlib import Path
+from typing import Any
+from uuid import uuid4
+
+import django
+import pytest
+from django.core.management import CommandError, call_command
+from django.test import override_settings
+from django.utils import timezone
+from support import TIMEOUT, counts, eventually
+
+from holdfast_client import Holdfast
+
+tasks = pytest.importorskip("django.tasks")
+os.environ["DJANGO_SETTINGS_MODULE"] = "django_site"
+django.setup()
+jobs = import_module("django_jobs")
+TESTS = Path(__file__).parent
+
+
+class Site:
+    """A backend with its own queues, and the workers that a test has started."""
+
+    def __init__(self, stack: ExitStack, url: str, **queue: object) -> None:
+        self._stack, self.prefix = stack, f"{uuid4().hex}."
+        settings = {"visibility": 600, "backoff": 0} | queue
+        self._options = {"url": url, "prefix": self.prefix, "queue": settings, "request_timeout": TIMEOUT}
+        stack.enter_context(with_options(self._options))
+        self.client = stack.enter_context(Holdfast(url, request_timeout=TIMEOUT))
+        self.queue, self.records = (
+            self.client.queue(f"{self.prefix}default"),
+            self.client.cache(f"{self.prefix}results"),
+        )
+
+    def start_worker(self, *arguments: str) -> subprocess.Popen[str]:
+        variables = {"TASK_OPTIONS": json.dumps(self._options), "PYTHONPATH": f"{TESTS}:{TESTS.parent / 'src'}"}
+        command = [sys.executable, "-m", "django", "holdfast_worker", "--verbosity", "0", *arguments]
+        pipe = subprocess.PIPE
+        worker = subprocess.Popen(command, env=os.environ | variables, stdin=pipe, stdout=pipe, stderr=pipe, text=True)
+        self._stack.enter_context(worker)
+        self._stack.callback(worker.kill)
+        return worker
+
+
+@contextmanager
+def with_options(options: object) -> Iterator[None]:
+    with override_settings(TASKS={"default": import_module("django_site").TASKS["default"] | {"OPTIONS": options}}):
+        yield
+
+
+@pytest.fixture
+def stack() -> Iterator[ExitStack]:
+    with ExitStack() as stack:
+        yield stack
+
+
+@pytest.fixture
+def site(stack: ExitStack, url: str) -> Site:
+    return Site(stack, url)
+
+
+def reach(result: Any, *statuses: str) -> Any:
+    eventually(lambda: result.refresh() or result.status in statuses)
+    return result
+
+
+def finished(result: Any) -> Any:
+    return reach(result, "SUCCESSFUL", "FAILED")
+
+
+def await_line(stream: Any, text: str) -> None:
+    assert any(text in line for line in stream), f"the worker ended without printing {text!r}"
+
+
+def send_line(worker: Any, text: str) -> None:
+    print(text, file=worker.stdin, flush=True)
+
+
+def test_results_are_recorded(site: Site) -> None:
+    enqueued = []
+    tasks.signals.task_enqueued.connect(receiver := lambda task_result, **_: enqueued.append(task_result.status))
+    plain = jobs.echo.enqueue(value={"a": (1, b"2")})
+    tasks.signals.task_enqueued.disconnect(receiver)
+    assert enqueued == [jobs.echo.get_result(plain.id).status] == ["READY"]
+    other = asyncio.run(jobs.echo_later.using(queue_name="other").aenqueue("x"))
+    failing = {how: jobs.misbehave.enqueue(how) for how in ("exit", "large", "nan", "opaque")}
+    worker = site.start_worker("--concurrency", "2")
+
+    assert (finished(plain).return_value, plain.attempts) == ({"a": [1, "2"]}, 1)
+    assert plain.enqueued_at <= plain.started_at == plain.last_attempted_at <= plain.finished_at
+    assert finished(other).return_value == asyncio.run(jobs.echo_later.aget_result(other.id)).return_value == "x"
+    errors = {how: finished(result).errors[0].exception_class.__name__ for how, result in failing.items()}
+    assert errors == {"exit": "SystemExit", "large": "HoldfastError", "nan": "ValueError", "opaque": "TypeError"}
+    assert {(result.status, result.attempts) for result in failing.values()} == {("FAILED", 1)}
+    await_line(worker.stdout, f"RUNNING {plain.id}")
+    await_line(worker.stdout, f"SUCCESSFUL {plain.id}")
+    eventually(lambda: counts(site.queue) == {})
+
+
+def test_tasks_run_by_priority_and_not_before_their_time(site: Site) -> None:
+    results = [jobs.echo.using(priority=priority).enqueue(priority) for priority in (-100, -1, 0, 1, 100)]
+    soon, past, distant = (
+        jobs.echo.using(run_after=timezone.now() + timedelta(seconds=seconds)).enqueue(0) for seconds in (2, -5, 3600)
+    )
+    site.start_worker()
+    order = sorted(map(finished, results), key=lambda result: result.started_at)
+    assert [result.return_value for result in order] == [100, 1, 0, -1, -100]
+    # The cluster's clock may differ slightly from that of this process.
+    assert finished(soon).started_at > soon.task.run_after - timedelta(seconds=0.5)
+    assert finished(past).status == "SUCCESSFUL"
+    assert jobs.echo.get_result(distant.id).task.run_after == distant.task.run_after
+    eventually(lambda: counts(site.queue) == {"delayed": 1})
+
+
+def test_refused_task_leaves_nothing_behind(site: Site) -> None:
+    for size in (300_000, 1_100_000):
+        with pytest.raises(tasks.exceptions.InvalidTask, match="too large"):
+            jobs.echo.enqueue("x" * size)
+    with pytest.raises(tasks.exceptions.InvalidTask, match="365 days"):
+        jobs.echo.using(run_after=timezone.now() + timedelta(days=366)).enqueue(1)
+    assert site.records.keys() == []
+    for result_id in ("", "..", 1, uuid4().hex):
+        with pytest.raises(tasks.exceptions.TaskResultDoesNotExist):
+            jobs.echo.get_result(result_id)
+
+
+def test_sigterm_finishes_the_running_task_and_starts_no_other(site: Site) -> None:
+    running, waiting = jobs.await_input.enqueue(), jobs.echo.enqueue(1)
+    worker = site.start_worker()
+    reach(running, "RUNNING")
+    worker.terminate()
+    await_line(worker.stderr, "waiting for 1 handlers")
+    send_line(worker, "done")
+    assert worker.wait(TIMEOUT) == 0
+    assert finished(running).return_value == ["done", 1]
+    assert jobs.echo.get_result(waiting.id).status == "READY"
+    assert counts(site.queue) == {"ready": 1}
+
+
+def test_shutdown_timeout_leaves_the_task_to_another_worker(site: Site) -> None:
+    result = jobs.echo_later.enqueue(1, seconds=3600)
+    worker = site.start_worker("--shutdown-timeout", "0")
+    await_line(worker.stdout, "RUNNING")
+    worker.terminate()
+    assert worker.wait(TIMEOUT) == 1
+    assert jobs.echo_later.get_result(result.id).status == "RUNNING"
+    assert counts(site.queue) == {"in_flight": 1}
+
+
+def test_frozen_worker_does_not_overwrite_its_successor(stack: ExitStack, url: str) -> None:
+    site = Site(stack, url, visibility=2, failures_max=100)
+    result, frozen = jobs.await_input.enqueue(), site.start_worker()
+    await_line(frozen.stdout, "RUNNING")
+    frozen.send_signal(signal.SIGSTOP)
+    reach(result, "READY")
+    site.queue.update(visibility=600)
+    successor = site.start_worker()
+    await_line(successor.stdout, "RUNNING")
+    frozen.send_signal(signal.SIGCONT)
+    send_line(frozen, "outdated")
+    await_line(frozen.stderr, "leaving the task")
+    assert jobs.await_input.get_result(result.id).status == "RUNNING"
+    send_line(successor, "current")
+    assert finished(result).return_value == ["current", 2]
+    assert len(set(result.worker_ids)) == 2
+
+
+def test_task_that_kills_its_workers_fails(stack: ExitStack, url: str) -> None:
+    site = Site(stack, url, visibility=3, failures_max=1)
+    result = jobs.misbehave.enqueue("crash")
+    assert site.start_worker().wait(TIMEOUT) == -signal.SIGKILL
+    [error] = reach(result, "FAILED").errors
+    assert error.exception_class.__name__ == "TaskAbandonedError"
+    assert "dead letter" in error.traceback
+    site.queue.purge()
+    assert "was deleted" in jobs.misbehave.get_result(result.id).errors[0].traceback
+
+
+def test_messages_are_checked_against_their_records(site: Site) -> None:
+    done, forgotten, unknown = (jobs.echo.enqueue(number) for number in range(3))
+    site.queue.purge()
+    bodies = {key: entry.json() for key, entry in site.records.get_many(site.records.keys()).items()}
+    site.records.set(done.id, bodies[done.id] | {"status": "SUCCESSFUL", "return_value": "earlier"})
+    site.records.delete(forgotten.id)
+    site.queue.send_all(
+        [bodies[done.id], bodies[forgotten.id], bodies[unknown.id] | {"path": "django_jobs._echo"}, "?"]
+    )
+    site.start_worker()
+    eventually(lambda: counts(site.queue) == {"dead": 2})
+    assert (finished(done).return_value, finished(forgotten).return_value) == ("earlier", 1)
+    assert (finished(unknown).status, unknown.attempts) == ("FAILED", 0)
+    assert "django_jobs._echo is not a task" in unknown.errors[0].traceback
+
+
+@pytest.mark.parametrize(
+    ("options", "remedy"),
+    [
+        ({"URL": "x"}, "use one of url, prefix, queue"),
+        ({"url": "node:8081"}, "must have the form"),
+        ({"queue": {"visibility": "30s"}}, "visibility must be a number of seconds"),
+        ({"queue": {"ttl": 5}}, "cannot have 'ttl'"),
+        ({"result_ttl": 0}, "result_ttl must be positive"),
+    ],
+)
+def test_wrong_option_fails_the_system_check(options: object, remedy: str) -> None:
+    with with_options(options), pytest.raises(CommandError, match=remedy):
+        call_command("check")
+
+
+@pytest.mark.parametrize("arguments", ["--queue=typo", "--backend=typo", "--concurrency=0", "--shutdown-timeout=-1"])
+def test_wrong_argument_is_refused(site: Site, arguments: str) -> None:
+    with pytest.raises(CommandError, match=r"typo|must be"):
+        call_command("holdfast_worker", arguments)
