@@ -75,7 +75,7 @@ def test_rejection_is_raised(stub: StubNode, cache: Cache) -> None:
 
 
 def test_frozen_node_is_avoided() -> None:
-    with StubNode() as one, StubNode() as two, Holdfast([one.url, two.url], cache_timeout=3) as client:
+    with StubNode() as one, StubNode() as two, Holdfast([one.url, two.url], cache_timeout=6) as client:
         cache = client.cache("c")
         cache.get("k")
         frozen, other = (one, two) if one.requests else (two, one)
@@ -86,13 +86,13 @@ def test_frozen_node_is_avoided() -> None:
 
 
 def test_direct_attempt_counts_towards_the_timeout(stub: StubNode) -> None:
-    with Holdfast(stub.url, cache_timeout=1.5) as client:
+    with Holdfast(stub.url, cache_timeout=3) as client:
         client.cache("c").get("k")
         stub.respond = lambda _: stub.hang()
         start = time.monotonic()
         with pytest.raises(UnavailableError):
             client.cache("c").get_many(["k"])
-        assert time.monotonic() - start >= 1
+        assert time.monotonic() - start >= 2
         assert len(stub.seen("batch-get")) <= 3  # each attempt takes a third
 
 

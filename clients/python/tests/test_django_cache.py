@@ -163,7 +163,7 @@ def test_asynchronous_methods_are_atomic_and_share_a_load(backend: Any) -> None:
 def test_outage_raises_and_then_fails_without_a_request(stub: StubNode) -> None:
     stub.respond = lambda _: stub.hang()
     with override_settings(CACHES={"default": alias(stub.url, cache_timeout=0.5)}):
-        with pytest.raises(UnavailableError, match="did not respond|cannot be reached"):  # noqa: RUF043
+        with pytest.raises(UnavailableError, match="GET caches/django/entries"):
             cache.get("k")
         with pytest.raises(UnavailableError, match="was not sent"):
             cache.get_or_set("k", pytest.fail)

@@ -177,14 +177,24 @@ def test_frozen_worker_does_not_overwrite_its_successor(stack: ExitStack, url: s
     assert len(set(result.worker_ids)) == 2
 
 
-def test_task_that_kills_its_workers_fails(stack: ExitStack, url: str) -> None:
-    site = Site(stack, url, visibility=3, failures_max=1)
+def test_task_that_kills_its_workers_is_repeated_and_then_fails(stack: ExitStack, url: str) -> None:
+    site = Site(stack, url, visibility=2, failures_max=100)
     result = jobs.misbehave.enqueue("crash")
     assert site.start_worker().wait(TIMEOUT) == -signal.SIGKILL
+    reach(result, "READY")
+
+    site.queue.update(failures_max=1)
+    worker = site.start_worker()
     [error] = reach(result, "FAILED").errors
     assert error.exception_class.__name__ == "TaskAbandonedError"
     assert "dead letter" in error.traceback
-    site.queue.purge()
+    worker.kill()
+
+    site.queue.update(visibility=600)
+    assert site.queue.redrive() == 1
+    assert site.start_worker().wait(TIMEOUT) == -signal.SIGKILL
+    assert jobs.misbehave.get_result(result.id).status == "RUNNING"
+    site.queue.delete()
     assert "was deleted" in jobs.misbehave.get_result(result.id).errors[0].traceback
 
 

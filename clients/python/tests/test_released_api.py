@@ -18,7 +18,7 @@ def copy(tmp_path: Path) -> Path:
 
 
 def edit(project: Path, name: str, old: str, new: str) -> None:
-    [file] = project.rglob(name)
+    [file] = [*project.glob(name), *project.glob(f"src/*/{name}")]
     assert old in file.read_text()
     file.write_text(file.read_text().replace(old, new))
 

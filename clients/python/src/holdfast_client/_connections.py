@@ -72,7 +72,7 @@ class Endpoint:
         attempts = map(self._connect_to, sorted(addresses, key=failures.__getitem__))
         return await race(attempts, _NEXT_ADDRESS_SECONDS, discard=lambda opened: opened[1].close())
 
-    def reconnect(self, age_max: float, timeout: float) -> socket.socket | None:
+    def reconnect(self, age_max: float, timeout: float) -> tuple[socket.socket, Progress] | None:
         """Opens a blocking connection to the address that has responded within `age_max`, if there is one."""
         if not self.served or self.served[1] <= max(self.failed_at, monotonic() - age_max):
             return None
@@ -83,11 +83,12 @@ class Endpoint:
             stream.settimeout(timeout)
             stream.connect(address.location)
             if not self._tls:
-                return stream
+                return stream, Progress(address)
             stream.settimeout(max(deadline - monotonic(), 0.001))
             self._tls.set_alpn_protocols(["http/1.1"])
-            return self._tls.wrap_socket(stream, server_hostname=self._host)
+            return self._tls.wrap_socket(stream, server_hostname=self._host), Progress(address)
         except BaseException:
+            self._failures[address] = monotonic()
             stream.close()
             raise
 

@@ -5,7 +5,7 @@ from collections import deque
 from contextlib import suppress
 from time import monotonic
 
-from ._connections import Endpoint
+from ._connections import Endpoint, Progress
 from ._errors import HoldfastError
 from ._http import Codec, DraftRequest, Response
 from ._threads import uses_gevent
@@ -45,7 +45,7 @@ class DirectReader:
             if not self._transport.closed and (idle := idle or _Socket.open(node.endpoint, deadline)):
                 return self._exchange(node, idle, request, deadline)
         except TimeoutError:
-            node.failed_at = node.endpoint.failed_at = monotonic()
+            node.avoid(idle.progress if idle else Progress())
         except (OSError, HoldfastError):
             pass  # the node may only have closed an idle connection, or the key may just have been rotated
         finally:
@@ -63,7 +63,7 @@ class DirectReader:
         if isinstance(outcome, Response):
             return outcome
         if not outcome.retry_after:
-            node.failed_at = monotonic()
+            node.avoid(connection.progress)
         return None
 
     def close(self) -> None:
@@ -76,14 +76,14 @@ class DirectReader:
 class _Socket:
     """A blocking connection."""
 
-    def __init__(self, endpoint: Endpoint, stream: socket.socket) -> None:
-        self.reusable = True
+    def __init__(self, endpoint: Endpoint, stream: socket.socket, progress: Progress) -> None:
+        self.reusable, self.progress = True, progress
         self._endpoint, self._stream, self._used_at = endpoint, stream, monotonic()
 
     @classmethod
     def open(cls, endpoint: Endpoint, deadline: float) -> "_Socket | None":
-        stream = endpoint.reconnect(IDLE_SECONDS, _remaining(deadline))
-        return cls(endpoint, stream) if stream else None
+        opened = endpoint.reconnect(IDLE_SECONDS, _remaining(deadline))
+        return cls(endpoint, *opened) if opened else None
 
     def leads_to(self, endpoint: Endpoint) -> bool:
         return endpoint is self._endpoint and self._used_at > max(endpoint.failed_at, monotonic() - IDLE_SECONDS)

@@ -104,6 +104,10 @@ class Node:
     name: str | None = None
     failed_at: float = -math.inf
 
+    def avoid(self, progress: Progress) -> None:
+        self.failed_at = monotonic()
+        self.endpoint.avoid(progress)
+
 
 class Failure(NamedTuple):
     detail: str
@@ -197,8 +201,7 @@ class Transport:
         finally:
             self._attempts.discard(limit)
         if isinstance(outcome, Failure) and not outcome.retry_after:
-            node.failed_at = monotonic()
-            node.endpoint.avoid(progress)
+            node.avoid(progress)
         return outcome
 
     async def key(self) -> str:
