@@ -1,6 +1,7 @@
 """Increments a counter with a read and a write, which only the lock makes atomic."""
 
 from django.conf import settings
+from django.core.cache import cache
 from django.core.wsgi import get_wsgi_application
 from django.db import connection
 from django.http import HttpRequest, HttpResponse
@@ -10,6 +11,7 @@ from holdfast_client import Holdfast
 
 settings.configure(
     ALLOWED_HOSTS=["127.0.0.1"],
+    CACHES={"default": {"BACKEND": "holdfast_client.django.cache.HoldfastCache", "OPTIONS": {"cache_timeout": 15}}},
     DATABASES={"default": {"ENGINE": "django.db.backends.sqlite3", "NAME": ":memory:"}},
     DEBUG_PROPAGATE_EXCEPTIONS=True,
     ROOT_URLCONF=__name__,
@@ -20,7 +22,7 @@ counters = holdfast.cache("counters")
 
 # With --preload, the workers are forked from a process that has used the client.
 with holdfast.lock("migration"):
-    pass
+    cache.get_or_set("greeting", lambda: "hello", None)
 
 
 def ready(_request: HttpRequest) -> HttpResponse:
@@ -35,6 +37,8 @@ def increment(_request: HttpRequest, key: str) -> HttpResponse:
         with connection.cursor() as cursor:
             cursor.execute("select 1")
         counters.set(key, value)
+        cache.set(key, value)
+        assert cache.get_many([key, "greeting"]) == {key: value, "greeting": "hello"}
     return HttpResponse(str(value))
 
 
