@@ -27,6 +27,9 @@ interface Call
   shared?: boolean;
   ifAbsent?: boolean;
   nested?: boolean;
+  size?: number;
+  keys?: string[];
+  entries?: Call[];
 }
 
 const millis = (seconds?: number) => seconds && seconds * 1000;
@@ -60,12 +63,17 @@ const NATIVE: Record<string, unknown> = { nan: { a: [NaN] }, opaque: { a: [new S
 
 function body(c: Call): unknown {
   if (c.native) return NATIVE[c.native];
+  if (c.size) return "x".repeat(c.size);
   if (c.type) return new hf.Content(Buffer.from(c.text), c.type);
   return c.base64 === undefined ? (c.json ?? c.text) : Buffer.from(c.base64, "base64");
 }
 
 function shown({ data, contentType, value }: hf.Content): object {
   return { base64: Buffer.from(data).toString("base64"), type: contentType, value: value === data ? undefined : value };
+}
+
+function keysOf({ keys, key, count }: Call): string[] {
+  return keys ?? Array.from({ length: count }, (_, index) => key + index);
 }
 
 function handle(message: hf.Message): Promise<unknown> {
@@ -180,6 +188,25 @@ function operations(c: Call, signal: AbortSignal): Record<string, () => unknown>
     delete: async () => ({ done: await client.cache(name).delete(key, { ifVersion }) }),
     increment: async () => ({ value: await client.cache(name).increment(key, BigInt(c.by)) }),
     purge: () => client.cache(name).purge(...(tags ?? [])),
+    remove: async () => ({ existed: await client.cache(name).remove(key) }),
+    setMany: async () => {
+      const given = c.entries ?? keysOf(c).map((key) => ({ ...c, key }));
+      const entries = given.map((entry) => ({ key: entry.key, value: body(entry) }));
+      return { refused: [...(await client.cache(name).setMany(entries, { ttl: millis(c.ttl), tags })).keys()] };
+    },
+    getMany: async () => {
+      const found = await client.cache(name).getMany(keysOf(c));
+      const entries = c.keys && Object.fromEntries(Array.from(found, ([key, entry]) => [key, shown(entry)]));
+      return { count: found.size, entries };
+    },
+    deleteMany: async () => ({ count: (await client.cache(name).deleteMany(keysOf(c))).size }),
+    clear: () => client.cache(name).clear(),
+    deletePrefix: async () => ({ count: await client.cache(name).deletePrefix(String(c.prefix)) }),
+    keys: async () => {
+      const keys: string[] = [];
+      for await (const key of client.cache(name).keys(c.prefix)) keys.push(key);
+      return { count: keys.length, keys };
+    },
     load: async () => ({ value: await load(c, signal) }),
     finish: () => tasks[Number(c.task)]?.(c),
     cancel: () => calls.get(c.of)?.abort(),

@@ -1,15 +1,19 @@
 import { AsyncLocalStorage } from "node:async_hooks";
+import { CacheBatches, type FoundItem, listOf, MISSES } from "./cache-batches.js";
+import { CacheBreaker } from "./cache-breaker.js";
+import { storedKey } from "./cache-keys.js";
 import { requireFunction } from "./callbacks.js";
+import { owned } from "./connections.js";
 import { type Codec, Content } from "./content.js";
 import { type Context, Handle } from "./context.js";
-import { isOutage } from "./errors.js";
+import { type HoldfastError, isOutage } from "./errors.js";
 import { FillLease } from "./fill-lease.js";
 import { fence, type Guarded } from "./grants.js";
 import type { Reply, Request } from "./transport.js";
-import { type Duration, known, members, type Patch, requireOptions, segment, textOf } from "./values.js";
+import { type Duration, known, members, type Patch, requireOptions, textOf } from "./values.js";
 import { type Abortable, ignore, now, pause, RETRY_MILLIS } from "./waiting.js";
 
-const MISSES = ["entry-unknown", "entry-absent"];
+const KEYS_PER_PAGE = 500;
 /** Does not wait for another caller's loader, which would occupy the place of an ordinary request. */
 const FIRST_READ: Partial<Request> = { headers: { Prefer: "wait=0" } };
 const FILL_WAIT: Partial<Request> = { headers: { Prefer: "wait=5" }, wait: 5000, lane: "fillWait" };
@@ -40,6 +44,17 @@ export interface DeleteOptions extends Guarded, Abortable {
 
 export interface SetOptions extends EntryOptions, DeleteOptions {
   ifAbsent?: boolean;
+}
+
+/** An entry of a batch. Its options override those of the batch. */
+export interface BatchEntry<T = unknown> extends Omit<EntryOptions, "signal"> {
+  key: string;
+  value: T | Content;
+}
+
+interface KeyPage {
+  keys: { key: string; state: string }[];
+  cursor: string | null;
 }
 
 interface View {
@@ -77,6 +92,8 @@ export class Entry<T = unknown> extends Content<T> {
 }
 
 export class Cache<T = unknown> extends Handle {
+  #breaker = this.context.caches;
+
   /** Creates the cache unless it exists, and returns whether it did. */
   create(settings: CacheSettings = {}): Promise<boolean> {
     return this.context.create(this.path, settings);
@@ -109,18 +126,87 @@ export class Cache<T = unknown> extends Handle {
     return this.#change({ method: "DELETE", path: this.#at(key) }, options);
   }
 
+  /** Deletes the entry, and returns whether it existed. A missing entry costs a second request. */
+  async remove(key: string, options: Abortable = {}): Promise<boolean> {
+    const request: Request = { method: "DELETE", path: this.#at(key) };
+    if (await this.#change({ ...request, headers: { "If-Match": "*" } }, known(options, "signal"))) return true;
+    await this.#change(request, options); // only an unconditional delete voids a running load
+    return false;
+  }
+
+  /** Returns the entries that exist, in the order of the keys. They are not a consistent snapshot. */
+  async getMany(keys: Iterable<string>, options: Abortable = {}): Promise<Map<string, Entry<T>>> {
+    const entries = new Map<string, Entry<T>>();
+    for (const [key, item] of await this.#batches(options).read(keys)) {
+      entries.set(key, entryOf(this.context.config.codec, { ...item, stale: (item.remainingMillis ?? 1) <= 0 }));
+    }
+    return entries;
+  }
+
+  /**
+   * Stores the entries independently of each other; of two with the same key, the last. Returns the error of each
+   * refused key, which keeps its previous value.
+   */
+  async setMany(entries: Iterable<BatchEntry<T>>, options: EntryOptions = {}): Promise<Map<string, HoldfastError>> {
+    const { signal, ...defaults } = known(options, "ttl", "tags", "signal");
+    const writes = listOf("the entries", entries).map((entry) => {
+      const { key, value, ttl = defaults.ttl, tags = defaults.tags } = known(entry, "key", "value", "ttl", "tags");
+      return {
+        key,
+        content: this.context.config.codec.encode(value),
+        fields: members({ ttl, tags: requireTags(tags).map(String) }),
+      };
+    });
+    return this.#batches({ signal }).write(writes);
+  }
+
+  /** Deletes the entries, and returns the keys of those that existed. */
+  async deleteMany(keys: Iterable<string>, options: Abortable = {}): Promise<Set<string>> {
+    return this.#batches(options).delete(keys);
+  }
+
+  /** Deletes the entries whose stored keys have the prefix, and returns their number. Concurrent writes may remain. */
+  async deletePrefix(prefix: string, options: Abortable = {}): Promise<number> {
+    const { signal } = known(options, "signal");
+    const query = { prefix: textOf("the prefix", prefix) };
+    for (let count = 0; ; ) {
+      const { content } = await this.#breaker.send({ method: "DELETE", path: `${this.path}/entries`, query }, signal);
+      const { deleted, more } = content.json() as { deleted: number; more: boolean };
+      count += deleted;
+      if (!more) return count;
+    }
+  }
+
+  /** Deletes all entries. */
+  async clear(options: Abortable = {}): Promise<void> {
+    await this.#breaker.send({ method: "POST", path: `${this.path}/clear` }, known(options, "signal").signal);
+  }
+
+  /** Yields the stored keys that have the prefix, in order. A long key appears as its digest. */
+  async *keys(prefix = "", options: Abortable = {}): AsyncGenerator<string, void> {
+    const { signal } = known(options, "signal");
+    let query: Request["query"] = { prefix: textOf("the prefix", prefix), limit: KEYS_PER_PAGE };
+    for (;;) {
+      const { content } = await this.#breaker.send({ method: "GET", path: `${this.path}/entries`, query }, signal);
+      const { keys, cursor } = content.json() as KeyPage;
+      for (const { key, state } of keys) if (state === "present") yield key;
+      if (!cursor) return;
+      query = { ...query, cursor };
+    }
+  }
+
   /** Adds to a counter atomically, and returns its value. The options apply to a new counter. */
   async increment(key: string, by: number | bigint = 1, options: EntryOptions = {}): Promise<bigint> {
     const { ttl, tags, signal } = known(options, "ttl", "tags", "signal");
     const write = this.#write(key, ttl, tags);
     const request: Request = { ...write, method: "POST", path: `${write.path}/increment`, body: { by: String(by) } };
-    const { content } = await this.context.caches.send(request, signal);
+    const { content } = await this.#breaker.send(request, signal);
     return BigInt((content.json() as { value: string }).value);
   }
 
   /** Deletes all entries that have one of the tags. */
   async purge(...tags: string[]): Promise<void> {
-    await this.context.caches.send({ method: "POST", path: `${this.path}/purge`, body: { tags } });
+    await this.#breaker.send({ method: "POST", path: `${this.path}/purge`, body: { tags } });
   }
 
   /**
@@ -147,6 +233,24 @@ export class Cache<T = unknown> extends Handle {
     }
     const lease = reply.header("Fill-Lease");
     return (lease ? await this.#load(write, lease, load, signal) : this.#entryOf(reply)?.value) as V;
+  }
+
+  /** @internal Returns a handle for an adapter, whose requests have this limit if the client has no `cacheTimeout`. */
+  withDefaultTimeout(cacheTimeout: number): Cache<T> {
+    const { config, transport } = this.context;
+    if (config.cacheTimeout !== undefined) return this;
+    const cache = new Cache<T>(this.context, "caches", this.name);
+    cache.#breaker = new CacheBreaker(transport, { ...config, cacheTimeout });
+    return cache;
+  }
+
+  /** @internal Passes the warning of an adapter to the client's listener. */
+  warn(message: string, cause: unknown): void {
+    this.context.config.warn(message, cause);
+  }
+
+  #batches(options: Abortable): CacheBatches {
+    return new CacheBatches(this.#breaker, this.path, known(options, "signal").signal);
   }
 
   #holdsLease(load: Load | undefined, path: string): boolean {
@@ -206,7 +310,7 @@ export class Cache<T = unknown> extends Handle {
   }
 
   #read(path: string, mode: Partial<Request>, signal?: AbortSignal): Promise<Reply> {
-    return this.context.caches.send({ method: "GET", path, accept: MISSES, ...mode }, signal);
+    return this.#breaker.send({ method: "GET", path, accept: MISSES, ...mode }, signal);
   }
 
   #entryOf({ code, header, content }: Reply): Entry<T> | undefined {
@@ -217,12 +321,11 @@ export class Cache<T = unknown> extends Handle {
   }
 
   #at(key: string): string {
-    return `${this.path}/entries/${segment(key)}`;
+    return `${this.path}/entries/${encodeURIComponent(storedKey(key))}`;
   }
 
   #write(key: string, ttl?: Duration, tags: readonly string[] = []): Request {
-    if (!Array.isArray(tags) || tags.some((tag) => /\p{Cc}/u.test(textOf("a tag", tag))))
-      throw new TypeError("tags must be an array of printable strings");
+    requireTags(tags);
     // The header is UTF-8, and Node sends one byte for each character.
     const quoted = Buffer.from(tags.map((tag) => JSON.stringify(tag)).join(" ")).toString("latin1");
     return {
@@ -237,7 +340,7 @@ export class Cache<T = unknown> extends Handle {
     const { ifVersion, guard, signal } = known(options, "ifVersion", "guard", "signal");
     const headers = { ...request.headers, ...fence(guard) };
     if (ifVersion !== undefined) headers["If-Match"] = `"${ifVersion}"`;
-    return !(await this.context.caches.send({ ...request, headers, accept: ["version-differs"] }, signal)).code;
+    return !(await this.#breaker.send({ ...request, headers, accept: ["version-differs"] }, signal)).code;
   }
 }
 
@@ -253,10 +356,16 @@ async function runLoader(load: Load, loader: () => unknown): Promise<unknown> {
   }
 }
 
+function requireTags(tags: readonly string[] = []): readonly string[] {
+  if (!Array.isArray(tags) || tags.some((tag) => /\p{Cc}/u.test(textOf("a tag", tag))))
+    throw new TypeError("tags must be an array of printable strings");
+  return tags;
+}
+
+function entryOf<T>(codec: Codec, { value, contentType, version, stale }: FoundItem & { stale: boolean }): Entry<T> {
+  return new Entry(codec, owned(Buffer.from(value, "base64")), contentType ?? "", BigInt(version), stale);
+}
+
 function entriesOf<T>(view: View, codec: Codec): Map<string, Entry<T>> {
-  const entries = new Map<string, Entry<T>>();
-  for (const { key, value, contentType, version, stale } of view.entries) {
-    entries.set(key, new Entry(codec, Buffer.from(value, "base64"), contentType ?? "", BigInt(version), stale));
-  }
-  return entries;
+  return new Map(view.entries.map((item) => [item.key, entryOf<T>(codec, item)]));
 }

@@ -173,7 +173,7 @@ function responseOf(status: number, header: HttpResponse["header"], data: Uint8A
 }
 
 /** The result has its own `buffer`, which applications may view as another typed array. */
-function owned(data: Buffer): Buffer {
+export function owned(data: Buffer): Buffer {
   return Buffer.from(new Uint8Array(data).buffer);
 }
 

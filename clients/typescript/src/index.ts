@@ -2,7 +2,7 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 
 export type { WaitOptions } from "./acquisition.js";
-export type { Cache, CacheSettings, DeleteOptions, Entry, EntryOptions, SetOptions } from "./cache.js";
+export type { BatchEntry, Cache, CacheSettings, DeleteOptions, Entry, EntryOptions, SetOptions } from "./cache.js";
 export { Holdfast, type LockOptions, type QueueQuery, type TopicQuery } from "./client.js";
 export type { ClientOptions } from "./config.js";
 export { Content, type Serializer } from "./content.js";

@@ -45,6 +45,8 @@ export interface Request {
   retryHeaders?: Record<string, string>;
   /** The problem codes that count as results. */
   accept?: string[];
+  /** Whether a `POST` changes nothing. */
+  readOnly?: boolean;
   /** How long the node may block. */
   wait?: number;
   timeout?: number;
@@ -335,11 +337,12 @@ function classify(node: Node, request: Request, reply: Reply): Outcome {
   return { detail, misconfigured: true };
 }
 
-function giveUp({ method, path, uncertain }: Request, { detail, misconfigured, cause, error }: Failure): Error {
+function giveUp(request: Request, { detail, misconfigured, cause, error }: Failure): Error {
+  const { method, path, uncertain, readOnly = method === "GET" } = request;
   const message = `${method} ${path} failed: ${detail}`;
   const options = cause || error ? { cause: cause ?? error } : undefined;
   // An unused session expires harmlessly.
-  if (uncertain && method !== "GET" && path !== "sessions") return new OutcomeUnknownError(message, options);
+  if (uncertain && !readOnly && path !== "sessions") return new OutcomeUnknownError(message, options);
   if (misconfigured) return new ConfigurationError(`${message}; check the addresses and certificates`, options);
   // A problem such as a full queue names its own remedy.
   if (cause && !["no-leader", "outcome-unknown"].includes(cause.code)) return new UnavailableError(message, { cause });

@@ -25,10 +25,14 @@ export function timeLimit(name: string, duration: Duration | undefined): number 
 }
 
 export function segment(name: string): string {
+  return encodeURIComponent(requireName(name));
+}
+
+export function requireName(name: string): string {
   if (typeof name !== "string" || /^\.{0,2}$/.test(name)) {
     throw new TypeError(`a name or key must be a string other than "", "." and "..", not ${JSON.stringify(name)}`);
   }
-  return encodeURIComponent(wellFormed("a name or key", name));
+  return wellFormed("a name or key", name);
 }
 
 /** Returns options as the API formats them. The server rejects unknown ones. */
