@@ -321,7 +321,8 @@ export class Cache<T = unknown> extends Handle {
   }
 
   #at(key: string): string {
-    return `${this.path}/entries/${encodeURIComponent(storedKey(key))}`;
+    // Many keys have colons, and a node is faster on a path that needs no decoding.
+    return `${this.path}/entries/${encodeURIComponent(storedKey(key)).replaceAll("%3A", ":")}`;
   }
 
   #write(key: string, ttl?: Duration, tags: readonly string[] = []): Request {

@@ -300,10 +300,13 @@ export function targetOf({ path, query = {} }: Request): string {
 
 function headersOf(request: Request): Record<string, string> {
   const headers: Record<string, string> = { ...request.headers, ...(request.uncertain && request.retryHeaders) };
-  headers["Holdfast-Routing"] = "forward";
   headers["User-Agent"] = "holdfast-client-typescript";
-  request.key ??= randomUUID();
-  if (request.method !== "GET") headers["Idempotency-Key"] = request.key;
+  // Reads are never redirected, and this header would keep a cache hit off a node's fast path.
+  if (request.method !== "GET") {
+    headers["Holdfast-Routing"] = "forward";
+    request.key ??= randomUUID();
+    headers["Idempotency-Key"] = request.key;
+  }
   if (request.body instanceof Content) headers["Content-Type"] = request.body.contentType;
   for (const [name, value] of Object.entries(headers)) validateHeaderValue(name, value);
   return headers;
