@@ -192,7 +192,13 @@ function operations(c: Call, signal: AbortSignal): Record<string, () => unknown>
     setMany: async () => {
       const given = c.entries ?? keysOf(c).map((key) => ({ ...c, key }));
       const entries = given.map((entry) => ({ key: entry.key, value: body(entry) }));
-      return { refused: [...(await client.cache(name).setMany(entries, { ttl: millis(c.ttl), tags })).keys()] };
+      try {
+        await client.cache(name).setMany(entries, { ttl: millis(c.ttl), tags });
+        return { refused: [] };
+      } catch (error) {
+        if (!(error instanceof hf.BatchError)) throw error;
+        return { refused: entries.map(({ key }) => key).filter((key) => !error.results.includes(key)) };
+      }
     },
     getMany: async () => {
       const found = await client.cache(name).getMany(keysOf(c));

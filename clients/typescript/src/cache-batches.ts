@@ -1,7 +1,7 @@
 import type { CacheBreaker } from "./cache-breaker.js";
 import { storedKey } from "./cache-keys.js";
 import type { Content } from "./content.js";
-import { fromProblem, type HoldfastError } from "./errors.js";
+import { BatchError, fromProblem, type HoldfastError, type Problem } from "./errors.js";
 import type { Request } from "./transport.js";
 import { kindOf } from "./values.js";
 
@@ -27,7 +27,7 @@ export interface Write {
   fields: object;
 }
 
-type Row = FoundItem & { key: string; status: number; code?: string };
+type Row = FoundItem & Problem & { key: string; status: number };
 
 /** The batch requests of one call, within the limits of the API. Arguments and results have the caller's keys. */
 export class CacheBatches {
@@ -48,14 +48,13 @@ export class CacheBatches {
         if (row.status === 200) found.set(row.key, row);
         // A response omits the values beyond its size limit, but never the first.
         else if (row.code === "body-too-large") pending.push(row.key);
-        else if (!MISSES.includes(String(row.code))) throw errorOf(row);
+        else if (!MISSES.includes(String(row.code))) throw fromProblem(row);
       }
     }
-    return byCallersKey(stored, found);
+    return [...stored].filter(([, key]) => found.has(key)).map(([given, key]) => [given, found.get(key) as Row]);
   }
 
-  /** Returns the error of each refused key. */
-  async write(writes: Write[]): Promise<Map<string, HoldfastError>> {
+  async write(writes: Write[]): Promise<void> {
     const stored = storedKeys(writes.map(({ key }) => key));
     // A node would keep the first of two equal keys.
     const latest = new Map(writes.map((write) => [stored.get(write.key) as string, write]));
@@ -76,8 +75,11 @@ export class CacheBatches {
         });
       }
     }
-    for (const row of await this.#send("put", items)) if (row.status >= 300) refused.set(row.key, errorOf(row));
-    return new Map(byCallersKey(stored, refused));
+    for (const row of await this.#send("put", items)) if (row.status >= 300) refused.set(row.key, fromProblem(row));
+    const [cause] = refused.values();
+    if (!cause) return;
+    const results = writes.map(({ key }) => refused.get(stored.get(key) as string) ?? key);
+    throw new BatchError(cause, results, "entries");
   }
 
   /** Returns the keys that had an entry. */
@@ -87,7 +89,7 @@ export class CacheBatches {
     const rows = await this.#send("delete", conditional);
     // Only an unconditional delete voids a running load of a missing entry.
     const others = rows.filter(({ status }) => status >= 300).map(({ key }) => ({ key }));
-    for (const row of await this.#send("delete", others)) if (row.status >= 300) throw errorOf(row);
+    for (const row of await this.#send("delete", others)) if (row.status >= 300) throw fromProblem(row);
     const deleted = new Set(rows.filter(({ status }) => status < 300).map(({ key }) => key));
     return new Set([...stored].filter(([, key]) => deleted.has(key)).map(([key]) => key));
   }
@@ -108,10 +110,6 @@ export class CacheBatches {
 /** Maps each key to its stored form, which also validates all of them before the first request. */
 function storedKeys(keys: Iterable<string>): Map<string, string> {
   return new Map(listOf("the keys", keys).map((key) => [key, storedKey(key)]));
-}
-
-function byCallersKey<V>(stored: Map<string, string>, results: Map<string, V>): [string, V][] {
-  return [...stored].filter(([, key]) => results.has(key)).map(([given, key]) => [given, results.get(key) as V]);
 }
 
 /** Rejects a string, which would be read as its characters, and an object that would be read as empty. */
@@ -136,8 +134,4 @@ function* split<T>(items: T[]): Generator<T[]> {
     bytes += size;
   }
   if (batch.length) yield batch;
-}
-
-function errorOf(row: Row): HoldfastError {
-  return fromProblem({ ...row });
 }

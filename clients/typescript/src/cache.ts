@@ -6,7 +6,7 @@ import { requireFunction } from "./callbacks.js";
 import { owned } from "./connections.js";
 import { type Codec, Content } from "./content.js";
 import { type Context, Handle } from "./context.js";
-import { type HoldfastError, isOutage } from "./errors.js";
+import { isOutage } from "./errors.js";
 import { FillLease } from "./fill-lease.js";
 import { fence, type Guarded } from "./grants.js";
 import type { Reply, Request } from "./transport.js";
@@ -144,10 +144,10 @@ export class Cache<T = unknown> extends Handle {
   }
 
   /**
-   * Stores the entries independently of each other; of two with the same key, the last. Returns the error of each
-   * refused key, which keeps its previous value.
+   * Stores the entries independently of each other; of two with the same key, the last. Throws `BatchError` if some
+   * are refused. Those keep their previous values.
    */
-  async setMany(entries: Iterable<BatchEntry<T>>, options: EntryOptions = {}): Promise<Map<string, HoldfastError>> {
+  async setMany(entries: Iterable<BatchEntry<T>>, options: EntryOptions = {}): Promise<void> {
     const { signal, ...defaults } = known(options, "ttl", "tags", "signal");
     const writes = listOf("the entries", entries).map((entry) => {
       const { key, value, ttl = defaults.ttl, tags = defaults.tags } = known(entry, "key", "value", "ttl", "tags");
@@ -157,7 +157,7 @@ export class Cache<T = unknown> extends Handle {
         fields: members({ ttl, tags: requireTags(tags).map(String) }),
       };
     });
-    return this.#batches({ signal }).write(writes);
+    await this.#batches({ signal }).write(writes);
   }
 
   /** Deletes the entries, and returns the keys of those that existed. */

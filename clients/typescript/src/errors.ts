@@ -61,14 +61,15 @@ export class ClosedError extends HoldfastError {
   }
 }
 
-/** Some messages failed. */
+/** Some messages or cache entries failed. */
 export class BatchError extends HoldfastError {
-  /** @param results the id or the error of each message, in order */
+  /** @param results the id of each message or the key of each entry, or else its error, in order */
   constructor(
     cause: HoldfastError,
     readonly results: readonly (string | HoldfastError)[],
+    items = "messages",
   ) {
-    super(`not all messages were accepted: ${cause.message}`, cause.code, cause.problem, { cause });
+    super(`not all ${items} were accepted: ${cause.message}`, cause.code, cause.problem, { cause });
   }
 }
 

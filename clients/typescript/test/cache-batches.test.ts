@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { UnavailableError } from "holdfast-client";
+import { BatchError, UnavailableError } from "holdfast-client";
 import { Reply, StubNode } from "./stub-node.js";
 
 test("an invalid batch is refused before its first request", async () => {
@@ -28,6 +28,24 @@ test("the options of an entry override those of its batch", async () => {
   await node.client.cache("c").setMany(entries, { ttl: "1s", tags: ["t"] });
   const { items } = JSON.parse(node.requests[0]?.body ?? "");
   assert.deepEqual([items[0].ttl, items[0].tags, items[1].ttl, items[1].tags], ["1000ms", ["t"], "0ms", []]);
+});
+
+test("refused entries are reported in the order of the batch", async () => {
+  await using node = await StubNode.start();
+  node.respond = () => ({
+    items: [
+      { key: "a", status: 201 },
+      { key: "b", status: 507, code: "cache-full" },
+    ],
+  });
+  const entries = ["a", "b", "a"].map((key) => ({ key, value: 1 }));
+  const error = await node.client
+    .cache("c")
+    .setMany(entries)
+    .catch((thrown) => thrown);
+  assert(error instanceof BatchError);
+  const results = error.results.map((result) => (typeof result === "string" ? result : result.code));
+  assert.deepEqual(results, ["a", "cache-full", "a"]);
 });
 
 test("a key that cannot be read or deleted fails its batch", async () => {
