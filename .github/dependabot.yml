@@ -28,6 +28,7 @@ updates:
       - /bench/workers
       - /clients/conformance/frameworks/next
       - /clients/typescript
+      - /clients/typescript/test/keyv
       - /site
       - /src/test/resources/clients
       - /src/test/resources/console

@@ -60,7 +60,7 @@ export interface QueueSettings {
 }
 
 /** The times of a schedule, which has either `cron` or `every`, and the options of its message. */
-export interface ScheduleOptions extends Omit<MessageOptions, "deduplicationId">, Abortable {
+export interface ScheduleOptions extends Omit<MessageOptions, "deduplicationId" | "deliverAt">, Abortable {
   cron?: string;
   every?: Duration;
   /** An IANA name. The default is UTC. */

@@ -1,0 +1,177 @@
+// What Keyv's suite does not cover: Holdfast's limits, namespaces and outages. Runs with each version of Keyv.
+
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { createServer } from "node:net";
+import { after, test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
+import { Holdfast } from "holdfast-client";
+import { createKeyv, KeyvHoldfast } from "holdfast-client/keyv";
+import { Keyv } from "keyv";
+
+const IS_KEYV_5 = "generateIterator" in Keyv.prototype;
+const LONG_TIMEOUTS = { requestTimeout: "1m", cacheTimeout: "1m" };
+const LONG = "ü".repeat(300);
+const OVERSIZED = "x".repeat(1024 * 1024);
+
+const warnings = [];
+const holdfast = new Holdfast({
+  ...LONG_TIMEOUTS,
+  onWarning: (message, cause) => warnings.push(`${message}: ${cause}`),
+});
+const CACHE = randomUUID();
+after(() => holdfast.close());
+
+const fresh = (options) => createKeyv(holdfast, CACHE, { namespace: randomUUID(), ...options });
+
+async function pairsOf(keyv) {
+  const pairs = new Map();
+  for await (const [key, value] of keyv.iterator()) pairs.set(key, value);
+  return pairs;
+}
+
+test("any string is a distinct key, and is iterated", async () => {
+  const keyv = fresh();
+  const odd = [
+    ".",
+    "..",
+    "a\0b",
+    "a\ud800",
+    "a\ud801",
+    "a\ufffd",
+    "a?",
+    "a/b",
+    "a%2Fb",
+    "a~2Fb",
+    "a:b",
+    "a~3Ab",
+    "sha256:0",
+    LONG,
+    `${LONG}x`,
+  ];
+  for (const key of odd) assert.equal(await keyv.set(key, { key }), true);
+  for (const key of odd) assert.deepEqual(await keyv.get(key), { key });
+  const many = Array.from({ length: 150 }, (_, index) => `k${index}`);
+  await keyv.setMany(many.map((key) => ({ key, value: { key } })));
+  const expected = new Map([...odd, ...many].map((key) => [key, { key }]));
+  assert.deepEqual(await keyv.getMany([...expected.keys()]), [...expected.values()]);
+  assert.deepEqual(await pairsOf(keyv), expected);
+});
+
+test("namespaces that overlap as text share nothing, and are cleared separately", async () => {
+  const namespaces = ["a", "a:b", "a~3Ab", "a b,c", LONG, `${LONG}x`];
+  const keyvs = namespaces.map((namespace) => fresh({ namespace }));
+  const pairs = (index) => new Map(["b:c", "c", LONG].map((key) => [key, index]));
+  for (const [index, keyv] of keyvs.entries()) {
+    await keyv.setMany(Array.from(pairs(index), ([key, value]) => ({ key, value })));
+  }
+  for (const [index, keyv] of keyvs.entries()) {
+    assert.deepEqual(await pairsOf(keyv), pairs(index));
+    await keyv.clear();
+    assert.deepEqual(await keyv.getMany([...pairs(index).keys()]), [undefined, undefined, undefined]);
+  }
+});
+
+test("a store that two namespaces share refuses to clear", async () => {
+  const store = new KeyvHoldfast(holdfast, CACHE);
+  const [first, second] = ["first", "second"].map((namespace) => new Keyv({ store, namespace }).on("error", () => {}));
+  await second.set("k", 1);
+  await first.clear();
+  assert.equal(await second.get("k"), 1);
+  assert.match(warnings.at(-1), /create one for each Keyv/);
+});
+
+test("a namespace can be set later, as NestJS does", async () => {
+  const keyv = createKeyv(holdfast, CACHE);
+  await keyv.set("k", 1);
+  keyv.namespace = randomUUID();
+  await keyv.set("k", 2);
+  await keyv.clear();
+  assert.deepEqual([await keyv.get("k"), await createKeyv(holdfast, CACHE).get("k")], [undefined, 1]);
+});
+
+test("entries are stored under the namespace, where a bare store finds them too", async () => {
+  await fresh({ namespace: "my:app" }).set("GET:/k", 1);
+  assert.deepEqual(JSON.parse((await holdfast.cache(CACHE).get("my~3Aapp:GET:~2Fk")).text()), { value: 1 });
+  const bare = new Keyv({ store: new KeyvHoldfast(holdfast, CACHE), namespace: "my:app", useKeyPrefix: false });
+  assert.equal(await bare.get("GET:/k"), 1);
+});
+
+test("a batch delete reports the keys that existed", async () => {
+  const keyv = fresh();
+  await keyv.setMany(["a", "b", LONG].map((key) => ({ key, value: 1 })));
+  assert.deepEqual(await keyv.deleteMany(["a", LONG]), IS_KEYV_5 ? true : [true, true]);
+  assert.deepEqual(await keyv.deleteMany(["a", "b"]), IS_KEYV_5 ? false : [false, true]);
+  assert.deepEqual(await keyv.hasMany(["a", "b", LONG]), [false, false, false]);
+});
+
+test("an oversized value is reported, and deletes the previous one", async () => {
+  const keyv = fresh();
+  await keyv.setMany(["a", "b"].map((key) => ({ key, value: "old" })));
+  assert.equal(await keyv.set("a", OVERSIZED), false);
+  assert.match(warnings.at(-1), /a write of the Keyv store/);
+  const results = await keyv.setMany([
+    { key: "b", value: OVERSIZED },
+    { key: "c", value: "new" },
+  ]);
+  assert.deepEqual(results, [false, true]);
+  assert.deepEqual(await keyv.getMany(["a", "b", "c"]), [undefined, undefined, "new"]);
+});
+
+test("a missing cache is created with the settings, and lifetimes follow Keyv's rules", async () => {
+  const name = randomUUID();
+  const store = new KeyvHoldfast(holdfast, name, { settings: { ttl: 1, staleWhileRevalidate: "1h" } });
+  assert.deepEqual(await pairsOf(store), new Map());
+  const lifetimes = { forever: undefined, zero: 0, decade: 10 * 365 * 86_400_000, short: 0.5 };
+  await Promise.all(Object.entries(lifetimes).map(([key, ttl]) => store.set(key, key, ttl)));
+  while (!(await holdfast.cache(name).get("keyv:short")).stale) await sleep(20);
+  assert.deepEqual(await store.getMany(Object.keys(lifetimes)), ["forever", "zero", "decade", undefined]);
+  assert.deepEqual([await store.get("short"), await store.has("short")], [undefined, false]);
+  assert.deepEqual([...(await pairsOf(store)).keys()], ["decade", "forever", "zero"]);
+});
+
+test("an unserialized value or an invalid lifetime is refused, and changes nothing", async () => {
+  const [store, key] = [new KeyvHoldfast(holdfast, CACHE), randomUUID()];
+  await store.set(key, "old");
+  await assert.rejects(store.set(key, { value: 1 }), /keep its serializer enabled/);
+  for (const ttl of [NaN, { ttl: 60 }]) await assert.rejects(store.set(key, "new", ttl), /ttl must be milliseconds/);
+  assert.equal(await store.get(key), "old");
+});
+
+test("disconnect closes only a client that the store has created", async () => {
+  const [supplied, own] = [holdfast, { ...LONG_TIMEOUTS, onWarning: () => {} }].map(
+    (it) => new KeyvHoldfast(it, CACHE),
+  );
+  for (const store of [supplied, own]) {
+    assert.equal(await store.get("missing"), undefined);
+    await store.disconnect();
+  }
+  assert.equal(await supplied.get("missing"), undefined);
+  await assert.rejects(own.get("missing"), { code: "client-closed" });
+});
+
+test("with a silent cluster, calls fail after one default timeout, with one warning for each kind", async (t) => {
+  const server = createServer((socket) => socket.unref().on("error", () => {}));
+  await once(server.listen(0, "127.0.0.1").unref(), "listening");
+  const reported = [];
+  const client = new Holdfast({
+    url: `http://127.0.0.1:${server.address().port}`,
+    requestTimeout: "1h",
+    onWarning: (message) => reported.push(message),
+  });
+  t.after(() => client.close());
+  const keyv = createKeyv(client, "silent");
+  // With a timeout for each call, these would outlast the test.
+  for (let round = 0; round < 100; round++) {
+    assert.deepEqual([await keyv.get("k"), await keyv.set("k", 1), await keyv.delete("k")], [undefined, false, false]);
+  }
+  assert.deepEqual(reported, [
+    "requests to the cache silent fail fast until it responds",
+    ...["read", "write", "delete"].map((kind) => `a ${kind} of the Keyv store silent failed (reported once a minute)`),
+  ]);
+});
+
+test("with throwOnErrors, a failure reaches the caller", async () => {
+  await assert.rejects(fresh({ throwOnErrors: true }).set("k", OVERSIZED), { code: "body-too-large" });
+});
