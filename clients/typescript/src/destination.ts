@@ -14,7 +14,10 @@ export interface MessageOptions {
   group?: string;
   deduplicationId?: string;
   priority?: number;
+  /** Must not be negative. For a time that may have passed, use `deliverAt`. */
   delay?: Duration;
+  /** An ISO 8601 time, as from `Date.toISOString`. */
+  deliverAt?: string;
   ttl?: Duration;
   attributes?: Readonly<Record<string, string>>;
 }

@@ -53,11 +53,15 @@ final class GuidePrograms {
         var scheduledJob = extract("scheduled-job");
         var caching = Guide.read("caching");
         caching.extractTo(directory);
+        var jobs = Guide.read("from-bullmq-celery");
+        jobs.extractTo(directory);
+        finite.add(jobs);
         Guide.read("testing").extractTo(directory);
         new Tool("env").run("clients/conformance/compile-guides", directory.toString());
         compileJava();
 
         var checks = new ConcurrentChecks();
+        checks.add("guide nestjs and the Keyv store", this::testKeyvStore);
         for (var guide : finite) {
             checks.add("guide " + guide.name(), () -> runToTheEnd(guide));
         }
@@ -90,6 +94,12 @@ final class GuidePrograms {
         for (var file : guide.files()) {
             assertThat(stableLines(execute(file))).as(file).isEqualTo(stableLines(guide.output()));
         }
+    }
+
+    private void testKeyvStore() throws Exception {
+        var url = "HOLDFAST_URL=" + cluster.environment().get("HOLDFAST_URL");
+        var key = "HOLDFAST_KEY=" + cluster.key("writer");
+        new Tool("env").run(url, key, "clients/typescript/test/keyv/run");
     }
 
     private void runWithAndWithoutTheCluster(Guide guide) throws Exception {
