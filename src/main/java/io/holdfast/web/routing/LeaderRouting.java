@@ -15,6 +15,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.springframework.http.HttpHeaders;
 
 /**
@@ -27,6 +28,8 @@ public final class LeaderRouting {
 
     /** The idempotency key of forwarded reads, which may be repeated freely. */
     static final IdempotencyKey READ_KEY = new IdempotencyKey("", "question");
+
+    private static final Pattern LOOPBACK = Pattern.compile("(?i)(.+\\.)?localhost|127(\\.\\d+){3}|\\[[0:]+:1]");
 
     private final EdgeProperties properties;
     private final LeaderWatch watch;
@@ -66,7 +69,7 @@ public final class LeaderRouting {
             problems.write(bufferedRequest, response, notHere(leader));
             return false;
         }
-        if (!forwards(bufferedRequest)) {
+        if (!forwards(bufferedRequest, leader)) {
             return redirectToLeader(bufferedRequest, response);
         }
         return forward(bufferedRequest, response, leader, false) instanceof ForwardOutcome.LocalLeader;
@@ -100,7 +103,7 @@ public final class LeaderRouting {
         if (!(leaderLocation instanceof LeaderLocation.There(var leader))) {
             problems.write(
                     bufferedRequest, response, undecided(bufferedRequest, uncertain, "this node lost leadership"));
-        } else if (!uncertain && !forwards(bufferedRequest)) {
+        } else if (!uncertain && !forwards(bufferedRequest, leader)) {
             problems.write(bufferedRequest, response, redirect(bufferedRequest, leader));
         } else if (forward(bufferedRequest, response, leader, uncertain)
                 instanceof ForwardOutcome.LocalLeader(boolean unknown)) {
@@ -169,10 +172,9 @@ public final class LeaderRouting {
 
     /**
      * Whether to forward instead of redirecting. True if the client sent credentials (which a redirect would drop),
-     * requested forwarding or came through a proxy (and may not be able to reach the leader), or if the node is
-     * configured to forward.
+     * requested forwarding or may not be able to reach the leader, or if the node is configured to forward.
      */
-    private boolean forwards(HttpServletRequest request) {
+    private boolean forwards(HttpServletRequest request, ClusterNode leader) {
         if (request.getHeader(HttpHeaders.AUTHORIZATION) != null
                 || request.getHeader(Api.API_KEY) != null
                 || request.getHeader(HttpHeaders.COOKIE) != null) {
@@ -180,9 +182,16 @@ public final class LeaderRouting {
         }
         var preference = request.getHeader(Api.ROUTING);
         if (preference == null) {
-            return properties.routing() == EdgeProperties.Mode.FORWARD || ProxyHeaders.isProxied(request);
+            return properties.routing() == EdgeProperties.Mode.FORWARD
+                    || ProxyHeaders.isProxied(request)
+                    || (isLoopback(leader.client().getHost()) && !isLoopback(request.getServerName()));
         }
         return "forward".equalsIgnoreCase(preference);
+    }
+
+    /** Does not resolve the name, because a client has chosen it. */
+    private static boolean isLoopback(String host) {
+        return LOOPBACK.matcher(String.valueOf(host)).matches();
     }
 
     private static Problem redirect(BufferedRequest bufferedRequest, ClusterNode leader) {

@@ -153,6 +153,31 @@ class LeaderRoutingTest {
         assertThat(n2.asked().getFirst().header(header)).isEqualTo(value);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "http://127.0.0.1:8082, n1, , 200",
+        "http://localhost:8082, 172.18.0.2, , 200",
+        "http://[::1]:8082, 127.0.0.1.example, , 200",
+        "http://127.0.0.1:8082, n1, redirect, 307",
+        "http://127.0.0.1:8082, LOCALHOST, , 307",
+        "http://127.0.0.1:8082, 127.0.0.2, , 307",
+        "http://127.0.0.1:8082, [::1], , 307",
+        "http://n2:8080, n1, , 307"
+    })
+    void callerOnAnotherHostIsNotRedirectedToLoopback(URI client, String host, String routing, int status)
+            throws Exception {
+        var leader = n2.clusterNode();
+        consensus.follow(new ClusterNode(leader.node(), leader.peer(), leader.address(), client, leader.forward()));
+        n2.then(200, "{}");
+        var request = post();
+        request.addHeader("Host", host + ":8080");
+        if (routing != null) {
+            request.addHeader(Api.ROUTING, routing);
+        }
+
+        assertThat(send(request).getStatus()).isEqualTo(status);
+    }
+
     @Test
     void forwardedRequestArrivesIntact() throws Exception {
         consensus.follow(n2.clusterNode());
