@@ -56,6 +56,7 @@ class SelfTuningIT {
         try (var api = new RetryingClient(cluster)) {
             api.put("n1", "/caches/busy", Map.of());
             api.put("n1", "/queues/busy", Map.of());
+            api.put("n1", "/queues/busy-subscriber", Map.of("topic", "busy-topic"));
 
             // Earlier tests may have been busier, until their requests leave the window.
             var report = Eventually.until(
@@ -65,15 +66,17 @@ class SelfTuningIT {
                         api.put("n1", "/caches/busy/entries/written", Map.of());
                         api.post("n2", "/caches/busy/entries/batch-get", Map.of("keys", List.of("read")));
                         api.post("n3", "/queues/busy/messages", Map.of("body", "x"));
+                        api.post("n2", "/topics/busy-topic/messages?subject=news", Map.of("body", "x"));
                         api.post("n1", "/locks/busy/acquire", Map.of("owner", "tuning", "mode", "S", "ttl", "5s"));
                         return api.get("n3", "/cluster/load");
                     },
                     load -> values(load, "readKeys", "key").contains("read")
                             && values(load, "writtenKeys", "key").contains("written")
-                            && values(load, "queues", "queue").contains("busy")
+                            && values(load, "queues", "queue").containsAll(List.of("busy", "busy-subscriber"))
                             && values(load, "locks", "lock").contains("busy"));
             assertThat(report.at("/groups/0/writesPerSecond").asDouble()).isPositive();
             assertThat(values(report, "readKeys", "key")).doesNotContain("written");
+            assertThat(values(report, "queues", "queue")).doesNotContain("busy-topic");
 
             cluster.pause("n2");
             try {

@@ -50,7 +50,7 @@ public final class GroupMeter {
         return new Counts(writes.sumThenReset(), reads.sumThenReset(), bytes.sumThenReset(), waitNanos.sumThenReset());
     }
 
-    ResourceSampler resources() {
+    public ResourceSampler resources() {
         return resources;
     }
 }

@@ -4,7 +4,6 @@ import io.holdfast.core.Bounds;
 import io.holdfast.core.FanOutCommand;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.LimitConsumer;
-import io.holdfast.core.ResourceCounter;
 import io.holdfast.core.Since;
 import java.util.Collection;
 import java.util.List;
@@ -84,10 +83,5 @@ public record PublishCommand(
         return Math.min(
                 QueueLimits.COPY_BYTES_MAX,
                 subscriptions * (size(messages) + (long) messages.size() * COPY_OVERHEAD_BYTES));
-    }
-
-    @Override
-    public void countResources(ResourceCounter counter) {
-        counter.count(ResourceCounter.Kind.QUEUE, topic, "");
     }
 }

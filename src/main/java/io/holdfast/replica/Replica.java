@@ -324,10 +324,15 @@ public final class Replica implements UsageSource {
         return command.needsRoom() && !isAnswered(request) && bindingOf(command).growsBy(command);
     }
 
+    /** See {@link Machine#countGrowth}. */
+    public void countGrowth(Command command, ResourceCounter counter) {
+        bindingOf(command).countGrowth(command, counter);
+    }
+
     /** The queues and caches to which the command would add. */
     public Set<LimitConsumer> consumersOf(Command command) {
         var consumers = new LinkedHashSet<LimitConsumer>();
-        bindingOf(command).countGrowth(command, (kind, name, _) -> {
+        countGrowth(command, (kind, name, _) -> {
             if (kind == ResourceCounter.Kind.QUEUE) {
                 consumers.add(LimitConsumer.queue(name.value()));
             } else if (kind == ResourceCounter.Kind.WRITTEN_KEY) {

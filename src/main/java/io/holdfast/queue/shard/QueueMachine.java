@@ -376,7 +376,10 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
     @Override
     public void countGrowth(MessagingCommand command, ResourceCounter counter) {
         if (command instanceof PublishCommand publish) {
-            topics.recipients(publish).forEach(each -> counter.count(ResourceCounter.Kind.QUEUE, each.queue(), ""));
+            topics.recipients(publish)
+                    .map(TopicIndex.Subscriber::queue)
+                    .distinct()
+                    .forEach(queue -> counter.count(ResourceCounter.Kind.QUEUE, queue, ""));
         } else {
             command.countResources(counter);
         }

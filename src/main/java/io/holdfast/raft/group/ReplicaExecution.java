@@ -2,6 +2,7 @@ package io.holdfast.raft.group;
 
 import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.cluster.LeaderResponder;
+import io.holdfast.core.FanOutCommand;
 import io.holdfast.core.Payload;
 import io.holdfast.core.RemoteQuery;
 import io.holdfast.core.RemoteQueryResult;
@@ -36,6 +37,13 @@ public final class ReplicaExecution implements LeaderResponder.LeaderContext {
             return new DataGroupReply(responderResult, 0, false, null);
         }
         var admission = group.fit(request, bytes);
+        if (request.command() instanceof FanOutCommand publication) {
+            // Only the state can name the queues that receive it.
+            group.state().read(replica -> {
+                replica.countGrowth(publication, group.meter().resources());
+                return null;
+            });
+        }
         var pass = group.admit(admission.request(), note);
         var outcome = group.submit(admission.request(), admission.encoding().bytes(), pass);
         var attachment = group.state().read(replica -> replica.attachment(request.command(), outcome.result()));
