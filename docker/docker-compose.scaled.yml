@@ -38,6 +38,7 @@ services:
       HOLDFAST_SECURITY_AUTHENTICATION:
       HOLDFAST_SECURITY_CLUSTER_SECRET:
       HOLDFAST_SECURITY_ADMIN_KEY:
+      LOGGING_LEVEL_IO_HOLDFAST_HEARTBEAT:
     restart: unless-stopped
     stop_grace_period: 60s
     mem_limit: 768m

@@ -116,7 +116,7 @@ public final class PeerNames {
                     resolved(addresses);
                     result.complete(addresses);
                 } catch (UnknownHostException | RuntimeException e) {
-                    failed(e.toString());
+                    failed(String.valueOf(e.getMessage()));
                     result.completeExceptionally(e);
                 }
             });
@@ -137,7 +137,7 @@ public final class PeerNames {
             renewedNanos = System.nanoTime();
             if (isFailing) {
                 isFailing = false;
-                LOG.info("host={} resolves again: {}", host, addresses[0].getHostAddress());
+                LOG.info("host={} resolves to {}", host, addresses[0].getHostAddress());
             }
         }
 
@@ -145,11 +145,12 @@ public final class PeerNames {
             if (!isFailing) {
                 isFailing = true;
                 var last = known;
-                LOG.warn(
-                        "host={} does not resolve ({}); {}",
-                        host,
-                        reason,
-                        last == null ? "no earlier address is known" : "using " + last[0].getHostAddress());
+                if (last == null) {
+                    // Normal for a node that has not started yet.
+                    LOG.info("host={} does not resolve yet ({})", host, reason);
+                } else {
+                    LOG.warn("host={} does not resolve ({}); using {}", host, reason, last[0].getHostAddress());
+                }
             }
         }
     }

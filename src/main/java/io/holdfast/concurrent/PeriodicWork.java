@@ -58,6 +58,8 @@ public enum PeriodicWork {
     FIRST_KEY(Lane.COORDINATION, 5_000),
     /** Publishes leader changes and failures of nodes. */
     CLUSTER_EVENTS(Lane.COORDINATION, 500),
+    /** Logs new deadlocks. */
+    DEADLOCK_LOG(Lane.COORDINATION, 1_000),
 
     /** Aligns the shards with the catalog of queues. */
     SHARD_RECONCILER(Lane.CATALOGS, 1_000),

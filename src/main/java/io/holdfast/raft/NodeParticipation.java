@@ -32,6 +32,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Takes this node into its cluster and out of it: carries out the {@link StartupDecision}, makes the transitions of the
@@ -260,7 +261,9 @@ final class NodeParticipation {
         }
         engineStart.measureLinks(newcomer);
         settle(newcomer);
-        LOG.warn("this disk is empty: node={} joining as peer={}", newcomer.node(), newcomer.peer());
+        boolean hasLostData = knownNodes.stream().anyMatch(row -> row.node().equals(newcomer.node()));
+        LOG.atLevel(hasLostData ? Level.WARN : Level.INFO)
+                .log("this disk is empty: node={} joining as peer={}", newcomer.node(), newcomer.peer());
         enterUnlessLeaving(() -> restartEngine(newcomer));
     }
 

@@ -68,7 +68,7 @@ final class StateChangeLog {
         }
         leader = known;
         if (known == null) {
-            LOG.warn("leader=none group={} term={} index={}", now.group(), now.term(), now.commitIndex());
+            LOG.info("leader=none group={} term={} index={}", now.group(), now.term(), now.commitIndex());
         } else {
             // A node that merely regains contact finds the same leader in the same term.
             var leadership = new Leadership(known, now.term());

@@ -74,8 +74,8 @@ class AbsentNodeLogTest {
             var gone = cluster.followers().getLast();
             cluster.awaitContact();
             Eventually.until(() -> registrations(gone) == 3, () -> "not registered: " + lines);
-            // A node that starts late is reported as failed, and then as alive.
-            Eventually.until(() -> reports(gone, "FAILED") == reports(gone, "ALIVE"), lines::toString);
+            // Both peers report the first contact, and the return after each failure.
+            Eventually.until(() -> reports(gone, "ALIVE") == 2 + reports(gone, "FAILED"), lines::toString);
             lines.clear();
 
             cluster.stop(gone);

@@ -3,6 +3,9 @@ package io.holdfast.lock.web;
 import static io.holdfast.lock.LockPrimitive.LOCKS;
 
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.concurrent.PeriodicScheduler;
+import io.holdfast.concurrent.PeriodicTask;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.lock.LockMachine;
 import io.holdfast.lock.LockPrimitive;
 import io.holdfast.lock.web.LockResponses.SessionHoldView;
@@ -55,6 +58,11 @@ class LockWebConfiguration {
                         .map(SessionWaitView::of)
                         .toList(),
                 (locks, session) -> locks.queries().waitCount(session));
+    }
+
+    @Bean
+    PeriodicTask deadlockLog(PeriodicScheduler scheduler, CoordinationGroup coordinationGroup) {
+        return scheduler.task(PeriodicWork.DEADLOCK_LOG, new DeadlockLog(coordinationGroup)::tick);
     }
 
     @Bean

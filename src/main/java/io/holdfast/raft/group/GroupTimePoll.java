@@ -97,11 +97,7 @@ public final class GroupTimePoll {
         if (agreed.isEmpty()) {
             LOG.warn("time group={} continues from its last entry: no majority has reported the time", group.name());
         } else if (agreed.getAsLong() - logged >= NOTABLE_MILLIS) {
-            LOG.info(
-                    "time group={} advances by {} ms according to {}",
-                    group.name(),
-                    agreed.getAsLong() - logged,
-                    readings);
+            LOG.info("time group={} advances by {} ms after an outage", group.name(), agreed.getAsLong() - logged);
         }
         return Math.max(logged, agreed.orElse(logged));
     }

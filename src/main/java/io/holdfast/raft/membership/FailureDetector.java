@@ -26,7 +26,11 @@ public final class FailureDetector {
     static final long SUSPECT_MILLIS = 2_500;
     static final long FAILED_MILLIS = 5_000;
 
+    /** A node that has never responded may still be starting, and is logged as failed only after this time. */
+    static final long START_MILLIS = 60_000;
+
     private static final Logger LOG = LoggerFactory.getLogger("io.holdfast.story");
+    private static final Logger HEARTBEATS = LoggerFactory.getLogger("io.holdfast.heartbeat");
 
     /**
      * When a node was first known and when it last answered.
@@ -59,7 +63,7 @@ public final class FailureDetector {
     }
 
     /**
-     * Pings all other nodes, and logs which have failed or come back; called about every second with a monotonic time.
+     * Pings all other nodes, and logs changes of their states; called about every second with a monotonic time.
      *
      * @param ping sends the request; a running node responds with a {@link PeerResponse.Pong}
      */
@@ -109,6 +113,7 @@ public final class FailureDetector {
     }
 
     private void heard(PeerResponse.Pong pong) {
+        HEARTBEATS.debug("from={} leader={}", pong.node(), pong.leader().isEmpty() ? "none" : pong.leader());
         marks.computeIfPresent(pong.node(), (_, mark) -> new Contact(mark.since(), now));
         leaderHints.heard(pong, now);
         if (!pong.leader().isEmpty()) {
@@ -118,7 +123,10 @@ public final class FailureDetector {
 
     private void logState(String node, long nowMillis) {
         var state = state(node, nowMillis);
-        if (state == PeerState.SUSPECT || state == PeerState.UNKNOWN) {
+        var mark = marks.get(node);
+        if (state == PeerState.SUSPECT
+                || mark == null
+                || (!mark.isHeard() && nowMillis - mark.since() < START_MILLIS)) {
             return;
         }
         var before = loggedStates.put(node, state);
@@ -126,6 +134,8 @@ public final class FailureDetector {
             LOG.warn("node={} state=FAILED lastContactMillis={}", node, lastContactMillis(node));
         } else if (state == PeerState.ALIVE && before == PeerState.FAILED) {
             LOG.info("node={} state=ALIVE was=FAILED", node);
+        } else if (before == null) {
+            LOG.info("node={} state=ALIVE", node);
         }
     }
 

@@ -14,7 +14,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 /**
  * Drops the error that Ratis logs when a leader sends entries to a node that is still starting. That is normal and is
- * retried, but Ratis logs it as an error, and the alert for logged errors would fire.
+ * retried, but Ratis logs it as an error, and the alert for logged errors would fire. Also drops its warning about
+ * a request from the leader of an earlier term, which any leadership transfer can cause.
  *
  * <p>Spring creates it by its name and runs it before any bean exists, so that the counter of log events, a filter as
  * well, comes after it.
@@ -40,6 +41,7 @@ final class NotReadyLogFilter extends TurboFilter
             @Nullable Throwable failure) {
         // With several arguments, the exception is the last of them, and Logback looks for it only after its filters.
         Object cause = parameters == null || parameters.length == 0 ? failure : parameters[parameters.length - 1];
-        return cause instanceof ServerNotReadyException ? FilterReply.DENY : FilterReply.NEUTRAL;
+        boolean isFromEarlierTerm = format != null && format.endsWith("since peerTerm = {} < currentTerm = {}");
+        return cause instanceof ServerNotReadyException || isFromEarlierTerm ? FilterReply.DENY : FilterReply.NEUTRAL;
     }
 }
