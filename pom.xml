@@ -658,6 +658,9 @@
                 </file>
             </activation>
             <build>
+                <filters>
+                    <filter>${project.build.directory}/git.properties</filter>
+                </filters>
                 <plugins>
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
@@ -670,12 +673,14 @@
                                     <goal>run</goal>
                                 </goals>
                                 <configuration>
-                                    <exportAntProperties>true</exportAntProperties>
                                     <target>
                                         <exec executable="git" outputproperty="git.commit.id" errorproperty="git.error"
                                               failifexecutionfails="false">
                                             <arg line="rev-parse --verify HEAD"/>
                                         </exec>
+                                        <property name="git.commit.id" value=""/>
+                                        <!-- Exporting the property instead would warn of each property that Maven already has. -->
+                                        <echo file="${project.build.directory}/git.properties" message="git.commit.id=${git.commit.id}"/>
                                     </target>
                                 </configuration>
                             </execution>
