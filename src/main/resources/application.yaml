@@ -122,6 +122,7 @@ springdoc:
     path: /swagger-ui.html
     doc-expansion: none
     deep-linking: true
+    filter: "true"
     display-request-duration: true
     default-models-expand-depth: 0
     validator-url: none

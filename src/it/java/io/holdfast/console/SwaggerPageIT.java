@@ -16,8 +16,9 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests Swagger UI on a follower in a browser: it lists all operations, executes one, and contacts no other host.
- * Skipped without Chromium; with {@code -Dholdfast.browser=required}, fails instead.
+ * Tests Swagger UI on a follower in a browser: it lists and filters the operations, executes one, shows the response
+ * inside the window, and contacts no other host. Skipped without Chromium; with {@code -Dholdfast.browser=required},
+ * fails instead.
  */
 @DisabledOnOs(OS.WINDOWS)
 @Order(SharedCluster.LAST)
@@ -51,6 +52,7 @@ class SwaggerPageIT {
         var origin = "http://127.0.0.1:" + SharedCluster.launcher().httpPort(follower);
 
         try (var browser = Browser.start(Browser.installed().orElseThrow(), profile)) {
+            browser.show(1920, 950, "light");
             browser.open(origin + "/swagger-ui/index.html");
             var tags = browser.run(UNTIL + """
                     await until(() => document.querySelector('.opblock-tag'));
@@ -63,12 +65,20 @@ class SwaggerPageIT {
             var answered = browser.run(UNTIL + """
                     const block = document.querySelector('#operations-Locks-acquireLock');
                     (await until(() => block.querySelector('.try-out__btn'))).click();
-                    (await until(() => block.querySelector('.execute'))).click();
+                    const execute = await until(() => block.querySelector('.execute'));
+                    block.scrollIntoView();
+                    execute.click();
                     const live = await until(() => block.querySelector('.live-responses-table tbody .response-col_status'));
                     await until(() => /[0-9]{3}/.test(live.innerText));
                     const details = block.querySelector('.live-responses-table');
                     await until(() => details.innerText.includes('holdfast-node') && details.innerText.includes('state'));
+                    await until(() => live.getBoundingClientRect().top >= 0 && live.getBoundingClientRect().top < innerHeight);
                     return live.innerText + ' ' + details.innerText;""");
+            browser.run("document.querySelector('.operation-filter-input').focus();");
+            browser.type("semaph");
+            var filtered = browser.run(UNTIL + """
+                    await until(() => document.querySelectorAll('.opblock-tag').length === 1);
+                    return document.querySelector('.opblock-tag').dataset.tag;""");
 
             assertThat(tags.asString()).startsWith("Locks Queues Caches ");
             assertThat(opened.asString())
@@ -79,6 +89,7 @@ class SwaggerPageIT {
                     .contains("\"state\": \"HELD\"", "\"owner\": \"alice\"")
                     .containsIgnoringCase("holdfast-leader: ")
                     .containsIgnoringCase("holdfast-node: n" + follower);
+            assertThat(filtered.asString()).isEqualTo("Semaphores");
             assertThat(browser.requested())
                     .isNotEmpty()
                     .allMatch(url -> url.startsWith(origin + '/')

@@ -51,6 +51,10 @@ final class SwaggerInitializer extends SwaggerIndexPageTransformer {
                     - order.indexOf(other.getIn(['operation', 'operationId'])))(%s),
             """;
 
+    /** The default filter is case-sensitive, so that "lock" would not find "Locks". */
+    private static final String FILTER = """
+            plugins: [() => ({fn: {opsFilter: (tags, text) => tags.filter((_, tag) => tag.toLowerCase().includes(text.toLowerCase()))}}),""";
+
     /** By default the page opens links in another tab, and ignores later changes of its address. */
     private static final String LINKS = """
 
@@ -82,12 +86,17 @@ final class SwaggerInitializer extends SwaggerIndexPageTransformer {
             });
             """;
 
-    /** Keeps the button "Execute" in view, and lists each option of a send once, as a header. */
+    /** Keeps "Execute" in view, scrolls to its response, and lists each option of a send once, as a header. */
     private static final String SHORT_FORMS = """
             const repeated = ['group', 'deduplicationId', 'priority', 'delay', 'deliverAt', 'ttl'].map(name => `[data-param-name=${name}]`);
             document.head.appendChild(document.createElement('style')).textContent = `
               .execute-wrapper:has(.execute) { position: sticky; bottom: 0; }
               .parameters:has([data-param-name=Holdfast-Priority]) :is(${repeated}) { display: none; }`;
+            document.addEventListener('click', (event) => {
+              const operation = event.target.closest('.execute')?.closest('.opblock');
+              // Swagger UI marks invalid input after the click, and then sends nothing.
+              setTimeout(() => operation?.querySelector('.validation-errors, .responses-wrapper').scrollIntoView(), 100);
+            });
             """;
 
     private final ApiOrder order;
@@ -124,6 +133,7 @@ final class SwaggerInitializer extends SwaggerIndexPageTransformer {
                 + BEFORE;
         return new TransformedResource(
                 transformed,
-                (script.replace(BEFORE, settings) + LINKS + FOLDS + SHORT_FORMS).getBytes(StandardCharsets.UTF_8));
+                (script.replace(BEFORE, settings).replace("plugins: [", FILTER) + LINKS + FOLDS + SHORT_FORMS)
+                        .getBytes(StandardCharsets.UTF_8));
     }
 }
