@@ -63,9 +63,11 @@ final class DocumentedCommands {
         return reasons;
     }
 
-    /** {@code KubernetesTrial} and {@code CertificateRenewalTest} run their own pages. */
+    /** {@code KubernetesTrial}, {@code CertificateRenewalTest} and {@code .ci/check-image} run their own pages. */
     static boolean runs(ShellExample example) {
         return !example.page().startsWith("k8s")
+                && !example.page().equals(Path.of("README.md"))
+                && !example.page().equals(Path.of("docs", "start", "demo.md"))
                 && !example.page().endsWith("certificates.md")
                 && NOT_RUN.keySet().stream().noneMatch(example.command()::startsWith);
     }

@@ -6,6 +6,7 @@ import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.Launcher;
 import io.holdfast.fixture.SharedCluster;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -30,7 +31,10 @@ import org.junit.jupiter.api.condition.OS;
 @Tag(Lane.INTERFACES)
 class DocumentedCommandsIT {
 
-    /** Read-only commands. They are retried, because an earlier command may not have taken effect yet. */
+    /** The pages that a reader follows from top to bottom. None of their commands is retried. */
+    private static final Path WALKTHROUGHS = Path.of("docs", "start");
+
+    /** Read-only commands. Other pages retry them, because an earlier command may not have taken effect yet. */
     private static final Pattern READS =
             Pattern.compile("(?s)\\./holdfast (?:status|doctor|up\\b|mirror$).*|curl (?!.*(?: --json| -X| -d)).*");
 
@@ -70,6 +74,7 @@ class DocumentedCommandsIT {
         var wrong = run(command, example, output);
         long end = System.nanoTime() + EFFECT_MAX.toNanos();
         while (!wrong.isEmpty()
+                && !example.page().startsWith(WALKTHROUGHS)
                 && System.nanoTime() < end
                 && READS.matcher(command).matches()) {
             Thread.sleep(PAUSE_MILLIS);

@@ -1,0 +1,39 @@
+# The cluster of docs/start/demo.md: three nodes with Redis, and a fourth node that joins later.
+
+name: holdfast-demo
+
+x-environment: &environment
+  # n4 advertises an address on the Compose network, to which the host could not follow a redirect.
+  HOLDFAST_ROUTING: forward
+  HOLDFAST_MIRROR_QUEUES: "true"
+  HOLDFAST_CACHE_REDIS_ENABLED: "true"
+  SPRING_DATA_REDIS_HOST: redis
+  MANAGEMENT_HEALTH_REDIS_ENABLED: "true"
+  LOGGING_LEVEL_IO_HOLDFAST_HEARTBEAT: DEBUG
+
+services:
+  n1:
+    extends: {file: ../docker/docker-compose.yml, service: n1}
+    environment: *environment
+    depends_on: [redis]
+  n2:
+    extends: {file: ../docker/docker-compose.yml, service: n2}
+    environment: *environment
+    depends_on: [redis]
+  n3:
+    extends: {file: ../docker/docker-compose.yml, service: n3}
+    environment: *environment
+    depends_on: [redis]
+  n4:
+    extends: {file: ../docker/docker-compose.scaled.yml, service: node}
+    hostname: n4
+    ports: ["127.0.0.1:${HOLDFAST_PORT_4:-8084}:8080"]
+    environment: *environment
+  redis:
+    extends: {file: ../docker/docker-compose.redis.yml, service: redis}
+
+volumes:
+  n1-data:
+  n2-data:
+  n3-data:
+  redis-data:
