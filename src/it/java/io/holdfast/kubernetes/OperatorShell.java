@@ -27,12 +27,9 @@ record OperatorShell(Path directory) {
             trap 'kill $(jobs -p) 2>/dev/null; wait' EXIT
             """;
 
-    /** Waits until the port is forwarded, as a person would, and fails if another program has it. */
-    private static final String PORT_FORWARD = """
-            : >forward.log
-            %s
-            until grep -q 'Forwarding from' forward.log; do kill -0 $! || exit; sleep 0.2; done
-            grep -q 'from 127.0.0.1' forward.log || exit
+    /** Fails if another program has the port, because the commands would then be sent to that program. */
+    private static final String REQUIRE_FREE_PORT = """
+            if (: </dev/tcp/127.0.0.1/8080) 2>/dev/null; then echo 'port 8080 is in use' >&2; exit 1; fi
             """;
 
     /** Runs a procedure with the image that the cluster already has, instead of publishing one. */
@@ -83,13 +80,14 @@ record OperatorShell(Path directory) {
 
     private static List<String> commandLine(String commands) {
         var script = new StringBuilder(PROLOGUE);
+        if (commands.contains("kubectl port-forward")) {
+            script.append(REQUIRE_FREE_PORT);
+        }
         commands.replace("\\\n", "")
                 .lines()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty())
-                .map(line -> line.startsWith("kubectl port-forward")
-                        ? PORT_FORWARD.formatted(line.replace(" &", " >forward.log &"))
-                        : "{ " + line + "\n} || exit\n")
+                .map(line -> "{ " + line + "\n} || exit\n")
                 .forEach(script::append);
         var words = new ArrayList<String>();
         var program = System.getProperty("holdfast.cluster-program");

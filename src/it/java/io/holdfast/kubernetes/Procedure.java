@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 
 /** Consecutive code blocks of {@code k8s/README.md}, identified by their heading and their position below it. */
 public enum Procedure {
-    INSTALL("Holdfast on Kubernetes", 0, 3),
-    OWN_OVERLAY("Holdfast on Kubernetes", 3),
+    INSTALL("Holdfast on Kubernetes", 0, 4),
+    OWN_OVERLAY("Holdfast on Kubernetes", 4),
     HELM_INSTALL("With Helm", 0),
     ZONE_VALUES("Zones and regions", 0),
     DATA_NODE_VALUES("Data nodes", 0),
