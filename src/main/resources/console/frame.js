@@ -11,6 +11,17 @@ import {Dialog} from './parts/dialog.js';
 
 const THEME = 'holdfast.theme';
 
+/** The pages under each heading of the menu. */
+const MENU = {
+  Cluster: ['cluster', 'load', 'capacity', 'events', 'keys', 'help'],
+  Locks: ['locks', 'waits', 'sessions', 'semaphores', 'elections', 'groups'],
+  Messages: ['queues', 'schedules', 'topics'],
+  Caches: ['caches'],
+};
+
+/** The entries whose page names are ambiguous in the menu. */
+const LABELS = {cluster: 'overview', groups: 'member groups'};
+
 const root = document.documentElement;
 
 const isDark = () => root.dataset.theme ? root.dataset.theme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
@@ -47,10 +58,15 @@ function DiagnosisBanner() {
   return problem && html`<div class="trouble"><strong role="alert">The diagnosis is unavailable.</strong>${problem}</div>`;
 }
 
+/** @param {{heading: string, pages: string[]}} props */
+const MenuGroup = ({heading, pages}) => pages.length > 0 && html`<div role="group" aria-label=${heading}>
+  <small aria-hidden="true">${heading}</small>
+  ${pages.map(name => html`<a href=${to([name])} aria-current=${app.place.page === name ? 'page' : undefined}>${LABELS[name] ?? name}</a>`)}</div>`;
+
 const Menu = () => html`<header class="bar">
   <a class="brand" href="#/cluster"><img src="icon.svg" alt="" width="28" height="28" /><span>Holdfast<small>${app.clusterName}</small></span></a>
-  <nav aria-label="Pages">${Object.keys(NAVIGATION).filter(name => NAVIGATION[name]()).map(name =>
-    html`<a href=${to([name])} aria-current=${app.place.page === name ? 'page' : undefined}>${name}</a>`)}</nav>
+  <nav aria-label="Pages">${Object.entries(MENU).map(([heading, pages]) =>
+    html`<${MenuGroup} heading=${heading} pages=${pages.filter(name => NAVIGATION[name]())} />`)}</nav>
   <div class="tools">
     <span class="muted">${node.name && html`Served by <strong>${node.name}</strong>`}</span>
     <button class="quiet" onClick=${() => { app.live = !app.live; refresh(); }}>${app.live ? 'Pause updates' : 'Resume updates'}</button>

@@ -10,7 +10,7 @@ const POLL_MILLIS_MAX = 15000;
 /** @param {string} kind */
 const readsSome = kind => () => prefixes('reader', kind).length > 0;
 
-/** The pages in menu order, and whether the key may use them. @type {Record<string, () => boolean>} */
+/** The pages, and whether the key may use them. @type {Record<string, () => boolean>} */
 export const NAVIGATION = {
   cluster: () => true,
   load: () => hasRole('admin', 'cluster'),

@@ -5,7 +5,7 @@ import {hasRole} from '../state.js';
 import {number} from '../text.js';
 import {Facts, html, Link, Panel, Warning} from '../parts/basics.js';
 import {Action} from '../parts/dialog.js';
-import {allowedPrefix, Filters} from '../parts/filters.js';
+import {allowedPrefix, Filters, needsPrefix} from '../parts/filters.js';
 import {readRows, Rows} from '../parts/listing.js';
 import {names} from '../parts/table.js';
 import {Payload, sourceOf} from './bodies.js';
@@ -26,7 +26,7 @@ const list = {
   diagnosed: true,
   load: (place, read) => readRows({of: '/schedules', field: 'schedules', query: query(place), columns}, place, read),
   view: (page, place) => html`<${Panel} title="All schedules" get="/schedules" query=${query(place)}>
-    <${Filters} kind="queue" />
+    <${Filters} kind="queue" hasPrefix=${needsPrefix(page)} />
     <${Rows} page=${page} columns=${columns} id=${one => `${one.queue}\n${one.schedule}`} none="No schedules. Add one on the page of a queue." /><//>`,
 };
 

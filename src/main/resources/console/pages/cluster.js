@@ -14,14 +14,14 @@ const HISTORY = '/cluster/history';
 
 /** @param {{cluster: any}} props */
 function Summary({cluster}) {
-  const {leader, survives} = cluster;
+  const {leader, term, survives} = cluster;
   const members = membersOf(cluster);
   const alive = members.filter(one => one.state === 'ALIVE').length;
   const up = `${alive} of ${counted(members.length, 'node')} ${alive === 1 ? 'is' : 'are'} up`;
   if (!leader) {
     return html`<p class="lead"><${Mark} kind="bad">${here()} has no leader.<//> From its view, ${up}.</p>`;
   }
-  return html`<p class="lead">${up}; ${leader} leads.${survives && (survives.nodes > 0
+  return html`<p class="lead">${up}; ${leader} leads in term ${term}.${survives && (survives.nodes > 0
     ? html` Survives the loss of <strong title=${survives.reason}>${survives.summary}</strong>.` : ` One failure can cause an outage: ${survives.reason}.`)}</p>`;
 }
 
@@ -58,10 +58,11 @@ const page = {
     <${Summary} cluster=${cluster} />
     <${Findings} />
     <${Rebalancing} ...${cluster.rebalancing} />
-    ${hasRole('reader', 'cluster') && html`<${Tiles} of=${totals(latest)} />
+    ${hasRole('reader', 'cluster') && html`<${Tiles} of=${totals(latest)} />`}
+    ${!wall && html`<${Nodes} cluster=${cluster} /><${RaftGroups} groups=${cluster.groups} />`}
+    ${hasRole('reader', 'cluster') && html`
       <${Charts} of=${HISTORY} history=${past} charts=${[CHARTS.requests, CHARTS.locks, CHARTS.grantTime, CHARTS.backlog, CHARTS.messageRates, CHARTS.cacheReads]} />`}
-    ${(wall || hasLabels(cluster)) && html`<${Zones} cluster=${cluster} />`}
-    ${!wall && html`<${Nodes} cluster=${cluster} /><${RaftGroups} groups=${cluster.groups} />`}`;
+    ${(wall || hasLabels(cluster)) && html`<${Zones} cluster=${cluster} />`}`;
   },
 };
 

@@ -7,6 +7,8 @@ import {html, Panel} from './basics.js';
 
 const WIDTH = 600;
 const HEIGHT = 100;
+/** A run of samples that is narrower than this is drawn as a dot. */
+const DOT_WIDTH = 6;
 const SPAN_MILLIS_MIN = 60000;
 
 /** The next round number, for the top of an axis. @param {number} value */
@@ -60,7 +62,8 @@ class Chart extends Component {
     const shown = pointed < 0 ? latestSample(history) : sampleAt(history, pointed);
     const curves = series.map((values, line) => html`<g class="series-${line}">${runs(history, values).map(run => {
       const outline = `M${run.map(index => `${xs[index]} ${(HEIGHT - values[index] / top * HEIGHT).toFixed(1)}`).join('L')}h0`;
-      return html`${line === 0 && html`<path class="area" d=${`${outline}V${HEIGHT}H${xs[run[0]]}z`} />`}<path d=${outline} />`;
+      const isShort = xs[run[run.length - 1]] - xs[run[0]] < DOT_WIDTH;
+      return html`${line === 0 && html`<path class="area" d=${`${outline}V${HEIGHT}H${xs[run[0]]}z`} />`}<path class=${isShort ? 'dot' : undefined} d=${outline} />`;
     })}</g>`);
     return html`<figure>
       <figcaption><span>${title}</span>

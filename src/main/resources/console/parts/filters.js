@@ -31,11 +31,14 @@ export const allowedPrefix = (kind, given = '') => {
   return allowed.some(prefix => given.startsWith(prefix)) ? given : allowed[0] || given;
 };
 
-/** A row of filters, and what a limited key can see of this kind. @param {{kind?: string, children?: any}} props */
-export function Filters({kind, children}) {
+/** Whether a list needs a prefix besides the search: if the search has missed rows, or one is in use. @param {RowPage} page */
+export const needsPrefix = page => page.truncatedAt !== undefined || app.place.query.prefix !== undefined;
+
+/** A row of filters, and what a limited key can see of this kind. @param {{kind?: string, hasPrefix?: boolean, children?: any}} props */
+export function Filters({kind, hasPrefix = true, children}) {
   const allowed = kind ? prefixes('reader', kind) : [];
   return html`<form class="filters" role="search" onSubmit=${event => event.preventDefault()}>
-    <${FilterField} id="search" label="Search" size=${20} /><${FilterField} id="prefix" label="Prefix" />${children}
+    <${FilterField} id="search" label="Search" size=${20} />${hasPrefix && html`<${FilterField} id="prefix" label="Prefix" />`}${children}
     ${!allowed.includes('') && allowed.length > 0 && html`<span class="muted">Your key is limited to the prefixes
       ${allowed.map(prefix => html` <button type="button" onClick=${() => filter({prefix})}>${prefix}</button>`)}</span>`}
   </form>`;

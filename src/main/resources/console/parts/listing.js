@@ -4,7 +4,7 @@ import {path} from '../api.js';
 import {app} from '../state.js';
 import {number} from '../text.js';
 import {html, Panel, Warning} from './basics.js';
-import {allowedPrefix, filter, Filters, Pages} from './filters.js';
+import {allowedPrefix, filter, Filters, needsPrefix, Pages} from './filters.js';
 import {matching, sorted, Table} from './table.js';
 
 const SCANNED_PAGES_MAX = 10;
@@ -80,7 +80,7 @@ export function listing({kind, query: always, none = `No ${kind}s.`, columns, fi
     load: (place, read) => readRows({...source, of: `/${all}`, field: all, query: query(place), columns}, place, read),
     view: (page, place) => html`${above?.()}
       <${Panel} title=${`All ${all}`} get=${`/${all}`} query=${query(place)}>
-        <${Filters} kind=${kind}>${filters?.()}<//>
+        <${Filters} kind=${kind} hasPrefix=${needsPrefix(page)}>${filters?.()}<//>
         <${Rows} page=${page} columns=${shown} id=${row => row[kind] ?? row.session} none=${typeof none === 'string' ? none : none()} /><//>`,
   };
 }

@@ -384,7 +384,7 @@ class ConsoleActionsIT {
                 const {app, redraw} = await import('./state.js');
                 app.me = {principal: 'billing', role: 'writer', rules: ['writer@lock:billing.'], authenticationRequired: true};
                 redraw();
-                return [...document.querySelectorAll('.bar nav a')].map(link => link.textContent);""")).containsExactly("cluster", "locks", "sessions", "help");
+                return [...document.querySelectorAll('.bar nav a')].map(link => link.textContent);""")).containsExactly("overview", "help", "locks", "sessions");
     }
 
     private void submit(Map<String, String> fields, String button, String outcome) {

@@ -18,7 +18,7 @@ class ConsoleFilesTest {
 
     private static final Path HOME = Path.of("src/main/resources/console");
     private static final Path VENDOR = HOME.resolve("vendor");
-    private static final int BYTES_MAX = 204 * 1024;
+    private static final int BYTES_MAX = 206 * 1024;
 
     /** Matches external URLs. SVG files are not checked, because their XML namespaces would match too. */
     private static final Pattern ADDRESS = Pattern.compile("(?:https?:)?//[a-z0-9.-]+\\.[a-z]{2,}");
