@@ -249,6 +249,7 @@ public final class JavaAdapter {
             }
             case "set" -> Map.of("done", caches.set(c));
             case "delete" -> Map.of("done", client.cache(name).delete(key, c.number("ifVersion", 0)));
+            case "deletePrefix" -> Map.of("count", client.cache(name).deletePrefix(c.text("prefix")));
             case "increment" -> Map.of("value", "" + client.cache(name).increment(key, c.number("by", 0)));
             case "load" -> caches.load(c, () -> load(c));
             default -> {
