@@ -369,7 +369,7 @@ public final class SharedCache {
      *
      * @throws HoldfastException if the prefix is empty, or the cache has a backing store
      */
-    public long deleteByPrefix(String prefix) {
+    public long deletePrefix(String prefix) {
         var target = Request.path("caches", name, "entries") + "?prefix=" + Request.encode(Utf8.requireValid(prefix));
         var breaker = requests.breaker();
         long deleted = 0;

@@ -57,9 +57,9 @@ interface CacheViewContract {
             }
             cache.putAll(values, EntryOptions.defaults());
 
-            assertThrows(HoldfastException.class, () -> cache.deleteByPrefix(""));
-            assertThrows(IllegalArgumentException.class, () -> cache.deleteByPrefix("{guest} 1+1&a=\ud800"));
-            assertEquals(1_001, cache.deleteByPrefix(prefix));
+            assertThrows(HoldfastException.class, () -> cache.deletePrefix(""));
+            assertThrows(IllegalArgumentException.class, () -> cache.deletePrefix("{guest} 1+1&a=\ud800"));
+            assertEquals(1_001, cache.deletePrefix(prefix));
             assertEquals(Set.of("{guest} 1"), cache.view("{guest}").keySet());
         }
     }

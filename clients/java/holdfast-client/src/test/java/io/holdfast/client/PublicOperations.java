@@ -424,7 +424,7 @@ final class PublicOperations {
         changes("SharedCache.delete(String)", "", (c, version) -> c.cache.delete(c.name));
         changes("SharedCache.delete(String, long)", "", (c, version) -> assertTrue(c.cache.delete(c.name, version)));
         changes("SharedCache.deleteAll(Collection)", "", (c, version) -> c.cache.deleteAll(List.of(c.name)));
-        changes("SharedCache.deleteByPrefix(String)", "", (c, version) -> c.cache.deleteByPrefix(c.name));
+        changes("SharedCache.deletePrefix(String)", "", (c, version) -> c.cache.deletePrefix(c.name));
         changes("SharedCache.purge(String[])", "", (c, version) -> c.cache.purge(c.name));
         tests.put(
                 "SharedCache.putIfAbsent(String, Content, EntryOptions)",
