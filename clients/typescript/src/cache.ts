@@ -8,6 +8,7 @@ import { type Codec, Content } from "./content.js";
 import { type Context, Handle } from "./context.js";
 import { isOutage } from "./errors.js";
 import { FillLease } from "./fill-lease.js";
+import { FillWaiter } from "./fill-waiter.js";
 import { fence, type Guarded } from "./grants.js";
 import type { Reply, Request } from "./transport.js";
 import { type Duration, known, members, type Patch, requireOptions, textOf } from "./values.js";
@@ -222,17 +223,22 @@ export class Cache<T = unknown> extends Handle {
     const { ttl, tags, signal } = known(options, "ttl", "tags", "signal");
     requireFunction("the loader", load);
     const write = this.#write(key, ttl, tags);
-    const { context } = this;
+    const { codec } = this.context.config;
+    const waiter = new FillWaiter();
     // A nested call would wait for its own lease.
     const reply = this.#holdsLease(enclosingLoads.getStore()?.at(-1), write.path)
       ? undefined
-      : await this.#awaitEntry(write.path, signal).catch((error) => this.#bypassInOutage(error));
+      : await this.#awaitEntry(write.path, waiter, signal).catch((error) => this.#bypassInOutage(error));
+    if (!reply && waiter.shared) {
+      const { body } = waiter.shared;
+      return (body && codec.decode(codec.encode(body))) as V; // a copy, because bytes are mutable
+    }
     if (!reply) {
       const value = await runLoader({ context: undefined, path: write.path }, load);
-      return (value === undefined ? value : context.config.codec.decode(context.config.codec.encode(value))) as V;
+      return (value === undefined ? value : codec.decode(codec.encode(value))) as V;
     }
     const lease = reply.header("Fill-Lease");
-    return (lease ? await this.#load(write, lease, load, signal) : this.#entryOf(reply)?.value) as V;
+    return (lease ? await this.#load(write, lease, waiter, load, signal) : this.#entryOf(reply)?.value) as V;
   }
 
   /** @internal Returns a handle for an adapter, whose requests have this limit if the client has no `cacheTimeout`. */
@@ -257,20 +263,44 @@ export class Cache<T = unknown> extends Handle {
     return load?.context === this.context && load.path === path;
   }
 
-  /** Returns an entry, its recorded absence, or the lease to load it; undefined if the cache must be bypassed. */
-  async #awaitEntry(path: string, signal?: AbortSignal): Promise<Reply | undefined> {
-    let warnAt = now() + LONG_WAIT_MILLIS;
-    for (let mode = FIRST_READ; ; mode = FILL_WAIT) {
-      const reply = await this.#read(path, mode, signal);
-      if (reply.header("Fill-Lease") || reply.code !== "entry-unknown") return reply;
+  /** Like `#lookUp`, but waits. Returns undefined if a load was shared with the waiter, or the cache must be bypassed. */
+  async #awaitEntry(path: string, waiter: FillWaiter, signal?: AbortSignal): Promise<Reply | undefined> {
+    do {
+      const reply = await this.#lookUp(path, FIRST_READ, signal);
+      if (reply || waiter.shared) return reply;
       // An outer loader may be waiting for this call, or may only have started it in the background.
-      if (mode === FILL_WAIT && enclosingLoads.getStore()?.some((load) => this.#holdsLease(load, path))) return;
-      if (now() >= warnAt) {
-        warnAt = Infinity;
-        this.context.config.warn(`still waiting for another load of ${path}; check that its loader is not blocked`);
+      if (enclosingLoads.getStore()?.some((load) => this.#holdsLease(load, path))) {
+        return this.#lookUp(path, FILL_WAIT, signal);
       }
-      if (mode === FILL_WAIT) await pause(RETRY_MILLIS, signal);
+      const poller = this.context.fillPollers.get(path);
+      if (!poller) return this.#poll(path, waiter, signal);
+      await waiter.follow(poller, signal);
+    } while (!waiter.shared);
+    return undefined;
+  }
+
+  async #poll(path: string, waiter: FillWaiter, signal?: AbortSignal): Promise<Reply> {
+    const { fillPollers, config } = this.context;
+    fillPollers.set(path, waiter);
+    try {
+      for (let warnAt = now() + LONG_WAIT_MILLIS; ; await pause(RETRY_MILLIS, signal)) {
+        const reply = await this.#lookUp(path, FILL_WAIT, signal);
+        if (reply) return reply;
+        if (now() >= warnAt) {
+          warnAt = Infinity;
+          config.warn(`still waiting for another load of ${path}; check that its loader is not blocked`);
+        }
+      }
+    } finally {
+      fillPollers.delete(path);
+      waiter.wakeFollowers();
     }
+  }
+
+  /** Returns an entry, its recorded absence, or the lease to load it; undefined if another caller has the lease. */
+  async #lookUp(path: string, mode: Partial<Request>, signal?: AbortSignal): Promise<Reply | undefined> {
+    const reply = await this.#read(path, mode, signal);
+    return reply.header("Fill-Lease") || reply.code !== "entry-unknown" ? reply : undefined;
   }
 
   #bypassInOutage(error: unknown): undefined {
@@ -289,7 +319,13 @@ export class Cache<T = unknown> extends Handle {
   }
 
   /** Returns the loaded value even if it is outdated or cannot be stored. */
-  async #load(write: Request, header: string, load: () => unknown, signal?: AbortSignal): Promise<unknown> {
+  async #load(
+    write: Request,
+    header: string,
+    waiter: FillWaiter,
+    load: () => unknown,
+    signal?: AbortSignal,
+  ): Promise<unknown> {
     const { codec, warn } = this.context.config;
     const lease = new FillLease(this.context, write, header, signal);
     let value: unknown;
@@ -306,6 +342,7 @@ export class Cache<T = unknown> extends Handle {
       return stale.value;
     }
     await lease.fill(body);
+    waiter.share(body && codec.encode(body)); // a copy, because this caller may change its bytes
     return body && codec.decode(body);
   }
 

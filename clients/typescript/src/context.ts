@@ -5,6 +5,7 @@ import { Callbacks } from "./callbacks.js";
 import { CloseDeadline } from "./close-deadline.js";
 import type { Config } from "./config.js";
 import { ClosedError, HoldfastError, isOutage } from "./errors.js";
+import type { FillWaiter } from "./fill-waiter.js";
 import { type OpenedSession, Session } from "./session.js";
 import { type Request, Transport } from "./transport.js";
 import { type Duration, known, members, segment, timeLimit } from "./values.js";
@@ -28,6 +29,8 @@ const abandonedSessions = new FinalizationRegistry<[Session, Config]>(async ([se
 export class Context {
   readonly transport: Transport;
   readonly caches: CacheBreaker;
+  /** The callers that are polling for a missing cache entry, by its path. */
+  readonly fillPollers = new Map<string, FillWaiter>();
   readonly activities = new Set<Activity>();
   readonly callbacks = new Callbacks();
   readonly sequencer = new Sequencer();

@@ -22,6 +22,7 @@ from ._entries import (
     stored_keys,
 )
 from ._errors import OUTAGES, BatchError, HoldfastError, from_problem
+from ._fill_polls import Follower
 from ._grants import GrantState, fence
 from ._http import Response
 from ._runtime import Resource, log, on_private_loop, spawn
@@ -93,16 +94,19 @@ _enclosing_loads: ContextVar[tuple[Load, ...]] = ContextVar("holdfast_loads", de
 class FillLease(Load):
     """The exclusive right to load an entry. Closing it unused passes it to the next caller."""
 
-    def __init__(self, context: Context, write: Request, lease: str, found: Entry | None) -> None:
+    def __init__(
+        self, context: Context, write: Request, lease: str, found: Entry | None, followers: Sequence[Follower]
+    ) -> None:
         super().__init__(context, write)
         self._header = {"Fill-Lease": lease.partition(";")[0]}
-        self._found, self._used = found, False
+        self._found, self._followers, self._used = found, followers, False
         ttl = re.search(r"ttl=(\d+)", lease)
         self._renewing = spawn(self._renew(max(int(ttl[1]) if ttl else 0, 1)))
 
     def holds_lease(self, context: Context, path: str) -> bool:
         return self._running and self._context is context and self._write.path == path
 
+    @on_private_loop
     async def fill(self, content: Content | None) -> None:
         write = self._write
         write.lane = Lane.FILL
@@ -117,6 +121,9 @@ class FillLease(Load):
             self._used = True
         except HoldfastError as error:
             log.warning("cannot store the loaded value of %s: %s", write.path, error)
+        for follower in self._followers:
+            if not follower.done():
+                follower.set_result(content)
 
     @on_private_loop
     async def fall_back(self, failure: Exception) -> Entry | None:
@@ -289,7 +296,7 @@ class AsyncCache:
         return self._context.watch(f"{self._path}/view", "state", self._view, prefix=prefix, base64="true")
 
     @on_private_loop
-    async def _find(self, key: str, ttl: Duration | None, tags: Sequence[str]) -> Entry | Load | None:
+    async def _find(self, key: str, ttl: Duration | None, tags: Sequence[str]) -> Content | Load | None:
         write = self._write(key, ttl, tags)
         if (loads := _enclosing_loads.get()) and loads[-1].holds_lease(self._context, write.path):
             return Load(self._context, write)  # it would wait for its own lease
@@ -301,26 +308,43 @@ class AsyncCache:
             log.debug("loading %s without the cache: %s", write.path, error)
             return Load(self._context, write)
 
-    async def _get_or_lease(self, write: Request) -> Entry | Load | None:
-        wait, lane = 0, Lane.CALL  # only callers that must wait for a load queue behind other such callers
-        warn_at = monotonic() + _LONG_WAIT_SECONDS
-        while True:
-            prefer = {"Prefer": f"wait={wait}"}
-            request = Request("GET", write.path, headers=prefer, accept=MISSES, wait=wait, lane=lane)
-            response = await _send(self._context, request)
-            if lease := response.headers.get("fill-lease"):
-                return FillLease(self._context, write, lease, entry_of(self._context.config.serializer, response))
-            if response.status < 300 or response.json()["code"] == "entry-absent":
-                return entry_of(self._context.config.serializer, response)
+    async def _get_or_lease(self, write: Request) -> Content | Load | None:
+        polls = self._context.process.fill_polls
+        follower: Follower = asyncio.get_running_loop().create_future()
+        # This read does not wait, so it does not queue behind the polls of other keys.
+        while not (response := await self._look_up(write, 0, Lane.CALL)):
             # An outer loader may be waiting for this call, or may only have started it in the background.
-            if wait and any(load.holds_lease(self._context, write.path) for load in _enclosing_loads.get()):
-                return Load(self._context, write)
+            if any(load.holds_lease(self._context, write.path) for load in _enclosing_loads.get()):
+                response = await self._look_up(write, _FILL_WAIT_SECONDS, Lane.FILL_WAIT)
+                return self._outcome(write, response) if response else Load(self._context, write)
+            if not follower.done() and not await polls.follow(write.path, follower):
+                with polls.lead(write.path) as followers:
+                    return self._outcome(write, await self._poll(write), followers)
+            if follower.done():
+                return follower.result()
+        return self._outcome(write, response)
+
+    async def _poll(self, write: Request) -> Response:
+        warn_at = monotonic() + _LONG_WAIT_SECONDS
+        while not (response := await self._look_up(write, _FILL_WAIT_SECONDS, Lane.FILL_WAIT)):
             if monotonic() >= warn_at:
                 warn_at = math.inf
                 log.warning("still waiting for another load of %s; check that its loader is not blocked", write.path)
-            if wait:
-                await asyncio.sleep(RETRY_SECONDS)
-            wait, lane = _FILL_WAIT_SECONDS, Lane.FILL_WAIT
+            await asyncio.sleep(RETRY_SECONDS)
+        return response
+
+    async def _look_up(self, write: Request, wait: int, lane: Lane) -> Response | None:
+        """Returns None if the entry is missing and another caller has its lease."""
+        request = Request("GET", write.path, headers={"Prefer": f"wait={wait}"}, accept=MISSES, wait=wait, lane=lane)
+        response = await _send(self._context, request)
+        if response.status < 300 or "fill-lease" in response.headers or response.json()["code"] == "entry-absent":
+            return response
+        return None
+
+    def _outcome(self, write: Request, response: Response, followers: Sequence[Follower] = ()) -> Entry | Load | None:
+        entry = entry_of(self._context.config.serializer, response)
+        lease = response.headers.get("fill-lease")
+        return FillLease(self._context, write, lease, entry, followers) if lease else entry
 
     async def _view(self, view: Json) -> dict[str, Entry]:
         return {row["key"]: entry_of_row(self._context.config.serializer, row, row["stale"]) for row in view["entries"]}

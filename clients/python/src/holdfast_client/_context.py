@@ -17,6 +17,7 @@ from ._breaker import CacheBreaker
 from ._callbacks import LOOP_CHECK_SECONDS, Callback
 from ._config import Config
 from ._errors import OUTAGES, ClosedError, HoldfastError, closed_error
+from ._fill_polls import FillPolls
 from ._runtime import Call, Resource, T, log, on_private_loop, private_loop, spawn, wait_for
 from ._session import Session
 from ._transport import Lane, Request, Transport
@@ -39,6 +40,7 @@ class Process:
     def __init__(self, config: Config) -> None:
         self.transport = Transport(config)
         self.caches = CacheBreaker(self.transport)
+        self.fill_polls = FillPolls()
         self.activities: set[Activity] = set()
         self.member_turns: WeakValueDictionary[str, asyncio.Lock] = WeakValueDictionary()
         self.refuses_grants = False

@@ -210,8 +210,9 @@ final class LoadRun {
         }
     }
 
-    /** Ends each outdated load, and invalidates the next one while it runs. */
+    /** Ends each outdated load, and invalidates the next one while it runs. New callers replace those that are served. */
     private void invalidateFurtherLoads(Caller first, Duration expiry) throws Exception {
+        boolean loadsSucceed = ending.succeedsAtOnce() || ending.failsOnce();
         for (var event : INVALIDATIONS.subList(1, INVALIDATIONS.size())) {
             finishLoads(
                     loading().stream()
@@ -220,6 +221,15 @@ final class LoadRun {
                     first);
             awaitNextLoad(expiry);
             interfere(event, () -> {});
+            if (loadsSucceed) {
+                callUpTo(callers.size() + CALLERS - (int) waiting(), clients.processes());
+            }
+        }
+        if (loadsSucceed) {
+            awaitPromptly(
+                    "a result from another caller's outdated load",
+                    Duration.ZERO,
+                    () -> callers.stream().anyMatch(caller -> caller.result != null && caller.own == null));
         }
     }
 

@@ -26,7 +26,7 @@ final class LoadTable implements AutoCloseable {
 
     static final String NAME = "loads";
 
-    /** With more, the callers of one process would exceed the 32 polls of the Python and TypeScript clients. */
+    /** Each cell has twenty callers, and the machine has other work. */
     private static final int CELLS_AT_ONCE = 3;
 
     private final ConformanceCluster cluster;

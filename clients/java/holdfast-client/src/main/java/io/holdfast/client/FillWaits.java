@@ -3,47 +3,72 @@ package io.holdfast.client;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Waits for missing entries of one cache. Of the threads that miss a key, only one at a time waits at a node. The others
- * wait for that thread and then read again: its result may be older than their calls.
+ * wait for that thread and then read again: the entry that it has found may be older than their calls. If it obtains the
+ * lease instead, its load begins after their calls, so they may use the value even if the cache refuses to store it.
  */
 final class FillWaits {
 
     private static final System.Logger LOG = System.getLogger(FillWaits.class.getName());
     private static final Duration POLL = Duration.ofSeconds(20);
 
+    /** @param value null if there is none, and stale if there is a lease */
+    record Outcome(Content value, Optional<FillLease> lease) {
+        static Outcome of(CacheLookup found) {
+            return new Outcome(found.entry().map(CacheEntry::value).orElse(null), found.lease());
+        }
+    }
+
+    private record Poll(CompletableFuture<Void> ended, CompletableFuture<Content> loaded) {}
+
     private final CacheRequests requests;
-    private final Map<String, CompletableFuture<Void>> polls = new ConcurrentHashMap<>();
+    private final Map<String, Poll> polls = new ConcurrentHashMap<>();
 
     FillWaits(CacheRequests requests) {
         this.requests = requests;
     }
 
-    /** Returns an entry, its recorded absence, or the lease to load it. A stale entry is returned only without a lease. */
-    CacheLookup await(String key, EntryReads reads) throws InterruptedException {
+    /**
+     * Returns a value, its absence, or the lease to load it.
+     *
+     * @param loaded to be completed by the caller with the value that it loads under the lease, for other threads
+     */
+    Outcome await(String key, EntryReads reads, CompletableFuture<Content> loaded) throws InterruptedException {
         var wait = Wait.of(Duration.ZERO);
-        while (true) {
+        var shared = new CompletableFuture<Content>();
+        while (!shared.isDone()) {
             // A plain read comes first: it is cheaper for the node, and times out sooner than a long poll.
             var found = reads.read(key, wait);
             if (isFresh(found) || found.lease().isPresent()) {
-                return found;
+                return Outcome.of(found);
             }
-            var own = new CompletableFuture<Void>();
+            if (shared.isDone()) {
+                break;
+            }
+            var own = new Poll(new CompletableFuture<>(), loaded);
             var other = polls.putIfAbsent(key, own);
             if (other != null) {
-                wait.await(other, Wait.FOREVER.toNanos());
+                other.loaded.thenAccept(value -> shared.complete(copyOf(value)));
+                wait.await(CompletableFuture.anyOf(other.ended, shared), Wait.FOREVER.toNanos());
                 continue;
             }
             try {
-                return poll(key, reads, wait);
+                return Outcome.of(poll(key, reads, wait));
             } finally {
                 polls.remove(key);
-                own.complete(null);
+                own.ended.complete(null);
             }
         }
+        return new Outcome(shared.join(), Optional.empty());
+    }
+
+    private static Content copyOf(Content value) {
+        return value == null ? null : new Content(value.type(), value.bytes().clone());
     }
 
     static boolean isFresh(CacheLookup found) {

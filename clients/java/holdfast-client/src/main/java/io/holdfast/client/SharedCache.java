@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -146,7 +147,8 @@ public final class SharedCache {
      * loader; the others wait for the result.
      *
      * <p>A loaded value is returned without being cached if the entry was changed or deleted during the load, or if it
-     * cannot be stored, for example because it is too large. The latter is logged as a warning, once per cause.
+     * cannot be stored, for example because it is too large. The latter is logged as a warning, once per cause. Threads
+     * that were waiting in this client when the load began get that value too.
      *
      * <p>After two loads in a row have failed, the waiting callers all run their loaders. If a loader reads its own
      * key on the same thread, the inner loader runs at once, and only the outer result is stored.
@@ -161,14 +163,17 @@ public final class SharedCache {
         if (parts.loads().contains(load)) {
             return loader.call();
         }
-        var found = parts.fillWaits().await(key, reads);
-        var cached = found.entry().map(CacheEntry::value).orElse(null);
+        var loaded = new CompletableFuture<Content>();
+        var found = parts.fillWaits().await(key, reads, loaded);
+        var cached = found.value();
         if (found.lease().isEmpty()) {
             return cached;
         }
         parts.loads().add(load);
         try {
-            return load(key, found.lease().get(), options, loader);
+            var value = load(key, found.lease().get(), options, loader);
+            loaded.complete(value);
+            return value;
         } catch (Exception e) {
             var stale = cached == null || isInterrupt(e) ? null : readStale(key);
             if (stale == null) {

@@ -27,8 +27,8 @@ final class CacheLoads {
     private final CacheStore store;
     private final CacheExecutors executors;
 
-    /** The asynchronous loads in this process by slot. Each future completes when its load has ended. */
-    private final Map<String, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
+    /** The asynchronous loads in this process by slot. Each completes with its entry, or with null if it has none. */
+    private final Map<String, CompletableFuture<Content>> running = new ConcurrentHashMap<>();
 
     private record LoaderCall(String slot, Thread thread) {}
 
@@ -151,6 +151,13 @@ final class CacheLoads {
         private final CacheKey key;
         private final ResolvableType type;
         private final Supplier<? extends CompletableFuture<?>> loader;
+
+        /** The load that was running at the time of the call. Its value may be older than the call. */
+        private final CompletableFuture<Content> earlier;
+
+        /** The entry of a later load, which this caller may use even if the cache has refused it. */
+        private volatile Content shared;
+
         private boolean mayDiscard = true;
         private long pollMillis = MIN_POLL_MILLIS;
 
@@ -158,6 +165,7 @@ final class CacheLoads {
             this.key = key;
             this.type = type;
             this.loader = loader;
+            earlier = running.get(key.slot());
         }
 
         void poll(CompletableFuture<?> after) {
@@ -169,17 +177,24 @@ final class CacheLoads {
                 fill(lookup.lease().get(), lookup.entry().isPresent());
             } else if (lookup.entry().isPresent() || lookup.isAbsent()) {
                 use(lookup.entry().map(CacheEntry::value).orElse(null));
+            } else if (shared != null) {
+                use(shared);
             } else {
                 poll(nextPoll());
             }
         }
 
-        /** A waiter reads the entry again and does not share the running load, whose result may have been evicted. */
-        private CompletableFuture<Void> nextPoll() {
+        private CompletableFuture<?> nextPoll() {
             var local = running.get(key.slot());
             pollMillis = local == null ? Math.min(2 * pollMillis, MAX_POLL_MILLIS) : MAX_POLL_MILLIS;
-            var signal = local == null ? new CompletableFuture<Void>() : local.copy();
-            return signal.completeOnTimeout(null, pollMillis, TimeUnit.MILLISECONDS);
+            var signal = local == null ? new CompletableFuture<Void>() : local.thenAccept(entry -> offer(local, entry));
+            return signal.copy().completeOnTimeout(null, pollMillis, TimeUnit.MILLISECONDS);
+        }
+
+        private void offer(CompletableFuture<Content> load, Content entry) {
+            if (entry != null && !load.equals(earlier)) {
+                shared = entry;
+            }
         }
 
         private void use(Content entry) {
@@ -197,16 +212,21 @@ final class CacheLoads {
 
         private void fill(FillLease lease, boolean isRefresh) {
             lease.keepAlive();
-            var ended = new CompletableFuture<Void>();
+            var ended = new CompletableFuture<Content>();
             running.put(key.slot(), ended);
-            var filled = load().whenCompleteAsync(
-                            (value, failure) ->
-                                    store.fill(key, lease, failure == null ? store.format.encode(key, value) : null),
-                            executors.requests);
-            filled.whenComplete((value, failure) -> {
+            var loaded = load();
+            var stored = loaded.handleAsync(
+                    (value, failure) -> {
+                        var entry = failure == null ? store.format.encode(key, value) : null;
+                        store.fill(key, lease, entry);
+                        return entry;
+                    },
+                    executors.requests);
+            stored.whenComplete((entry, failure) -> {
                 running.remove(key.slot(), ended);
-                ended.complete(null);
+                ended.complete(entry);
             });
+            var filled = stored.thenCompose(unused -> loaded);
             then(
                     isRefresh ? filled.exceptionallyComposeAsync(this::fallBack, executors.requests) : filled,
                     result::complete);

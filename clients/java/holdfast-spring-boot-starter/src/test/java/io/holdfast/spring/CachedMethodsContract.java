@@ -10,7 +10,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -273,6 +277,36 @@ abstract class CachedMethodsContract {
         assertThat(methods.laterOnce("b").join()).isEqualTo(2);
         assertThat(methods.plain("b")).isEqualTo(2);
         assertThatThrownBy(() -> methods.laterOnce("").join()).hasCauseInstanceOf(IOException.class);
+    }
+
+    @Test
+    void asynchronousCallersShareAnEvictedLoadThatBeganAfterTheirCalls() throws Exception {
+        var loads = new LinkedBlockingQueue<CompletableFuture<String>>();
+        Supplier<CompletableFuture<String>> call = () -> main.retrieve("hot", () -> {
+            var load = new CompletableFuture<String>();
+            loads.add(load);
+            return load;
+        });
+        var first = call.get();
+        var earlier = loads.take();
+        main.evict("hot");
+        var waiters = Stream.generate(call).limit(20).toList();
+        earlier.complete("earlier");
+
+        int count = 0;
+        while (!waiters.stream().allMatch(CompletableFuture::isDone)) {
+            var load = loads.poll(100, TimeUnit.MILLISECONDS);
+            if (load != null) {
+                Thread.sleep(600); // longer than the interval of the waiters' polls
+                main.evict("hot");
+                load.complete("later");
+                count++;
+            }
+        }
+
+        assertThat(first.join()).isEqualTo("earlier");
+        assertThat(waiters).extracting(CompletableFuture::join).containsOnly("later");
+        assertThat(count).as("loads").isLessThan(10);
     }
 
     @Test
