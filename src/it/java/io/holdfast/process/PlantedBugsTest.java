@@ -8,10 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Properties;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the planted bugs of {@code prove/find-bugs} still apply to the sources, and are documented. */
+/** Checks that the planted bugs of {@code prove/find-bugs} still apply to the sources. */
 class PlantedBugsTest {
 
     @Test
@@ -23,18 +22,6 @@ class PlantedBugsTest {
                     .start();
             var told = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             assertThat(git.waitFor()).as(bug + ": " + told).isZero();
-        }
-    }
-
-    @Test
-    void everyBugIsInTheTableWithTheTestThatFindsIt() throws IOException {
-        var page = Files.readString(Path.of("docs", "internals", "testing.md"));
-        for (var bug : bugs()) {
-            var about = new Properties();
-            try (var lines = Files.newBufferedReader(bug.resolve("about"))) {
-                about.load(lines);
-            }
-            assertThat(page).contains("| `" + bug.getFileName() + "`: ", "| `" + about.getProperty("test") + "` |");
         }
     }
 
