@@ -21,13 +21,17 @@ export interface KeyvHoldfastOptions {
   settings?: CacheSettings;
 }
 
-/** A Keyv store on one cache. Each `Keyv` needs its own store, because it sets the store's `namespace`. */
+/**
+ * A Keyv store on one cache. Each `Keyv` needs its own store, because it sets the store's `namespace`.
+ *
+ * It has no `disconnect`, because NestJS uses a store again after calling that. Idle connections close by themselves,
+ * and do not keep the process alive.
+ */
 export class KeyvHoldfast {
   /** Keyv 5 requires these. */
   readonly opts = { dialect: "holdfast", url: "" };
   readonly #cache: Cache<string>;
   readonly #settings: CacheSettings;
-  readonly #ownClient: Holdfast | undefined;
   readonly #warnedAt = new Map<Operation, number>();
   #namespace: string | undefined;
   #layout = new KeyvLayout(DEFAULT_NAMESPACE);
@@ -35,12 +39,11 @@ export class KeyvHoldfast {
   #subscribers = 0;
   #hasSeveralNamespaces = false;
 
-  /** @param holdfast a client, or the options of a client that the store creates and closes */
+  /** @param holdfast a client, or the options of a client that the store creates */
   constructor(holdfast: Holdfast | ClientOptions, cacheName: string, options: KeyvHoldfastOptions = {}) {
     this.#settings = known(options, "settings").settings ?? {};
     members(this.#settings); // rejects a malformed duration at startup
     const client = holdfast instanceof Holdfast ? holdfast : new Holdfast(holdfast);
-    this.#ownClient = client === holdfast ? undefined : client;
     this.#cache = client.cache<string>(cacheName).withDefaultTimeout(DEFAULT_TIMEOUT_MILLIS);
   }
 
@@ -163,11 +166,6 @@ export class KeyvHoldfast {
       this.#warn("read", error);
       throw error;
     }
-  }
-
-  /** Closes the client, unless the application supplied it. */
-  async disconnect(): Promise<void> {
-    await this.#ownClient?.close();
   }
 
   async #pairs<Value>(layout: KeyvLayout, keys: string[]): Promise<[string, Value][]> {

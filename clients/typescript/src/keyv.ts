@@ -16,7 +16,7 @@ export interface CreateKeyvOptions extends Omit<KeyvOptions, "store">, KeyvHoldf
 /**
  * Returns a `Keyv` with its own store on a cache, for example for the `stores` of cache-manager.
  *
- * @param holdfast a client, or the options of a client that the store creates and closes
+ * @param holdfast a client, or the options of a client that the store creates
  */
 // biome-ignore lint/suspicious/noExplicitAny: the default of Keyv, which cache-manager requires
 export function createKeyv<Value = any>(

@@ -139,16 +139,10 @@ test("an unserialized value or an invalid lifetime is refused, and changes nothi
   assert.equal(await store.get(key), "old");
 });
 
-test("disconnect closes only a client that the store has created", async () => {
-  const [supplied, own] = [holdfast, { ...LONG_TIMEOUTS, onWarning: () => {} }].map(
-    (it) => new KeyvHoldfast(it, CACHE),
-  );
-  for (const store of [supplied, own]) {
-    assert.equal(await store.get("missing"), undefined);
-    await store.disconnect();
-  }
-  assert.equal(await supplied.get("missing"), undefined);
-  await assert.rejects(own.get("missing"), { code: "client-closed" });
+test("a store with its own client survives disconnect, which NestJS calls for each application", async () => {
+  const keyv = createKeyv(LONG_TIMEOUTS, CACHE, { namespace: randomUUID() });
+  const [stored] = await Promise.all([keyv.set("k", 1), keyv.disconnect()]);
+  assert.deepEqual([stored, await keyv.get("k")], [true, 1]);
 });
 
 test("with a silent cluster, calls fail after one default timeout, with one warning for each kind", async (t) => {
