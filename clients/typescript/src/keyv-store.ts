@@ -36,7 +36,8 @@ export class KeyvHoldfast {
   #namespace: string | undefined;
   #layout = new KeyvLayout(DEFAULT_NAMESPACE);
   #creation: Promise<unknown> | undefined;
-  #subscribers = 0;
+  #isAttached = false;
+  #isShared = false;
   #hasSeveralNamespaces = false;
 
   /** @param holdfast a client, or the options of a client that the store creates */
@@ -53,14 +54,18 @@ export class KeyvHoldfast {
 
   set namespace(namespace: string | undefined) {
     const layout = new KeyvLayout(namespace || DEFAULT_NAMESPACE);
-    this.#hasSeveralNamespaces ||= this.#subscribers > 1 && layout.tag !== this.#layout.tag;
+    this.#hasSeveralNamespaces ||= this.#isShared && layout.tag !== this.#layout.tag;
+    this.#isAttached = true;
     this.#namespace = namespace;
     this.#layout = layout;
   }
 
-  /** Each `Keyv` calls this once, which reveals a shared store. The store emits no events: its calls reject. */
+  /**
+   * The store emits no events: its calls reject. Each `Keyv` subscribes before it sets the namespace, so a later
+   * subscription reveals a shared store.
+   */
   on(_event: string, _listener: (...values: never[]) => void): this {
-    this.#subscribers++;
+    this.#isShared ||= this.#isAttached;
     return this;
   }
 

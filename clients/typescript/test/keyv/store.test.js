@@ -82,6 +82,14 @@ test("a store that two namespaces share refuses to clear", async () => {
   assert.match(warnings.at(-1), /create one for each Keyv/);
 });
 
+test("a listener of the application does not make a store shared", async () => {
+  const store = new KeyvHoldfast(holdfast, CACHE).on("error", () => {});
+  const keyv = new Keyv({ store, namespace: randomUUID() });
+  assert.equal(await keyv.set("k", 1), true);
+  await keyv.clear();
+  assert.equal(await keyv.get("k"), undefined);
+});
+
 test("a namespace can be set later, as NestJS does", async () => {
   const keyv = createKeyv(holdfast, CACHE);
   await keyv.set("k", 1);
