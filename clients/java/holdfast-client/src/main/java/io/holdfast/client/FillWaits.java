@@ -67,7 +67,7 @@ final class FillWaits {
         return new Outcome(shared.join(), Optional.empty());
     }
 
-    private static Content copyOf(Content value) {
+    static Content copyOf(Content value) {
         return value == null ? null : new Content(value.type(), value.bytes().clone());
     }
 

@@ -172,7 +172,7 @@ public final class SharedCache {
         parts.loads().add(load);
         try {
             var value = load(key, found.lease().get(), options, loader);
-            loaded.complete(value);
+            loaded.complete(FillWaits.copyOf(value)); // this caller may change its bytes before others copy them
             return value;
         } catch (Exception e) {
             var stale = cached == null || isInterrupt(e) ? null : readStale(key);
