@@ -91,7 +91,7 @@ final class PartitionWriteBack {
                 yield makeRoom() || !rows.isEmpty();
             }
             case RedisStore.Changed changed -> {
-                meet(view, known, changed);
+                attachStore(view, known, changed);
                 yield true;
             }
             case RedisStore.Superseded _ -> false;
@@ -150,7 +150,7 @@ final class PartitionWriteBack {
         written += rows.size();
     }
 
-    private void meet(PartView view, BackingStoreWatermark known, RedisStore.Changed changed) {
+    private void attachStore(PartView view, BackingStoreWatermark known, RedisStore.Changed changed) {
         if (changed.mark() < known.mark()) {
             LOG.warn("cache store: Redis has lost data; rewriting all entries cache={} group={}", cache, group.name());
         }
