@@ -23,6 +23,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cache.Cache;
 
 /** Tests which entities are cached, with the Hibernate versions of Spring Boot 4 and 3.5. */
@@ -113,11 +114,30 @@ class CachedEntitiesTest {
         }
     }
 
-    @Test
-    void cycleStopsTheLoadsForOtherKeysToo() {
+    /** The first child either completes the cycle, or is refused for its size before that. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 1 << 20})
+    void twoWayCollectionStopsTheLoadsForOtherKeysToo(int nameLength) {
         database = Association.SET.createDatabase(FetchType.LAZY, true);
+        database.inTransaction(session -> session.createMutationQuery("update Child set name = :name where id <= 3")
+                .setParameter("name", "x".repeat(nameLength))
+                .executeUpdate());
         cached("1", parent(1));
         assertThat(rowsReadBy(() -> cached("2", parent(2)))).isEqualTo(1);
+    }
+
+    @Test
+    void optionalLazyToOneStopsTheLoadsOnlyForItsKey() {
+        database = Association.MAP.createDatabase(FetchType.LAZY, false);
+        var withProxy = parent(1).andThen(parent -> {
+            parent.one = database.fromSession(session -> session.getReference(Parent.Child.class, 6L));
+            return parent;
+        });
+        cached("1", withProxy);
+        assertThat(rowsReadBy(() -> cached("1", withProxy))).isEqualTo(1);
+
+        assertThat(cached("2", parent(2)).map).hasSize(3);
+        assertThat(cache.get(keyPrefix + 2, Parent.class).map).hasSize(3);
     }
 
     @Test

@@ -30,7 +30,7 @@ final class CacheEntryFormat {
     private static final String MEDIA_TYPE = "application/vnd.holdfast.spring-cache";
     private static final int MAX_BYTES = 1 << 20;
     private static final int MAX_WARNINGS = 100;
-    private static final int MAX_REFUSED_KEYS = 100;
+    private static final int MAX_REFUSED = 1_000;
 
     /** An entry that is a miss for every key. */
     static final Content PLACEHOLDER = new Content(MEDIA_TYPE, new byte[] {'#'});
@@ -42,14 +42,6 @@ final class CacheEntryFormat {
 
     /** The keys and classes whose lazy collections are no longer loaded, because a value was refused after a load. */
     private final Set<Object> refused = ConcurrentHashMap.newKeySet();
-
-    private static final class OversizedValueException extends IllegalArgumentException {
-        private static final long serialVersionUID = 1;
-
-        OversizedValueException() {
-            super("the encoded value exceeds 1 MiB; cache smaller values");
-        }
-    }
 
     CacheEntryFormat(String cacheName, CacheCodec codec, boolean cacheNullValues) {
         this.cacheName = cacheName;
@@ -79,8 +71,11 @@ final class CacheEntryFormat {
                             .array());
         } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
             if (hibernate.hasLoaded()) {
-                boolean isOnlyThisKey = e instanceof OversizedValueException && refused.size() < MAX_REFUSED_KEYS;
-                refused.add(isOnlyThisKey ? key.slot() : value.getClass());
+                if (refused.size() >= MAX_REFUSED) {
+                    refused.clear();
+                }
+                // Only a two-way mapping says anything about the values of other keys.
+                refused.add(hibernate.hasLoadedTwoWay() ? value.getClass() : key.slot());
             }
             warnOnce("cannot store a value of type " + value.getClass().getTypeName(), key, e);
             return null;
@@ -89,7 +84,7 @@ final class CacheEntryFormat {
 
     static void checkSize(long bytes) {
         if (bytes > MAX_BYTES) {
-            throw new OversizedValueException();
+            throw new IllegalArgumentException("the encoded value exceeds 1 MiB; cache smaller values");
         }
     }
 

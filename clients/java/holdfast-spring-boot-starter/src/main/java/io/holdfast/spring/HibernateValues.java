@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.hibernate.Hibernate;
 import org.hibernate.LazyInitializationException;
+import org.hibernate.collection.spi.AbstractPersistentCollection;
 import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.proxy.HibernateProxy;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ final class HibernateValues {
 
     private final boolean mayLoad;
     private boolean hasLoaded;
+    private boolean hasLoadedTwoWay;
 
     /** @param mayLoad whether lazy collections are loaded; proxies never are */
     HibernateValues(boolean mayLoad) {
@@ -39,6 +41,10 @@ final class HibernateValues {
         return hasLoaded;
     }
 
+    boolean hasLoadedTwoWay() {
+        return hasLoadedTwoWay;
+    }
+
     /** Returns the entity of a proxy, a JDK copy of a persistent collection, or else the value itself. */
     Object unwrap(Object value) {
         if (IS_PRESENT && value instanceof HibernateProxy proxy) {
@@ -48,8 +54,9 @@ final class HibernateValues {
         if (!isCollection(value)) {
             return value;
         }
-        if (mayLoad && !Hibernate.isInitialized(value)) {
-            hasLoaded |= Loader.tryLoad(value);
+        if (mayLoad && !Hibernate.isInitialized(value) && Loader.tryLoad(value)) {
+            hasLoaded = true;
+            hasLoadedTwoWay |= isTwoWay(value);
         }
         requireLoaded(value, ((PersistentCollection<?>) value).getRole());
         if (value instanceof Map<?, ?> map) {
@@ -59,6 +66,15 @@ final class HibernateValues {
             return set instanceof SortedSet<?> sorted ? new TreeSet<>(sorted) : new LinkedHashSet<>(set);
         }
         return new ArrayList<>((Collection<?>) value);
+    }
+
+    /** Returns whether the collection has {@code mappedBy}, so that its elements refer to its owner. */
+    private static boolean isTwoWay(Object value) {
+        if (!(value instanceof AbstractPersistentCollection<?> collection) || collection.getSession() == null) {
+            return false;
+        }
+        var mappings = collection.getSession().getFactory().getMappingMetamodel();
+        return mappings.getCollectionDescriptor(collection.getRole()).isInverse();
     }
 
     private static void requireLoaded(Object association, @Nullable String name) {
