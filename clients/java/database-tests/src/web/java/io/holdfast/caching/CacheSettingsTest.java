@@ -1,6 +1,7 @@
 package io.holdfast.caching;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
 
 import io.holdfast.spring.HoldfastAutoConfiguration;
 import io.holdfast.spring.HoldfastCacheAutoConfiguration;
@@ -29,7 +30,6 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.EnableCaching;
-import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
@@ -99,13 +99,23 @@ class CacheSettingsTest {
     }
 
     @Test
-    void typeNoneDisablesCachingWithOrWithoutBootsCacheSupport() {
+    void typeNoneDisablesCachingButKeepsTheCacheManager() {
         for (var runner : List.of(application, withoutBootCache)) {
-            runner.withPropertyValues("spring.cache.type=NONE")
-                    .run(context ->
-                            assertThat(context).getBean(CacheManager.class).isInstanceOf(NoOpCacheManager.class));
+            runner.withPropertyValues("spring.cache.type=NONE").run(context -> {
+                assertThat(context).hasSingleBean(CacheManager.class);
+                var cache = context.getBean(HoldfastCacheManager.class).getCache("disabled");
+                cache.put("tea", 3);
+                assertThat(cache.get("tea")).isNull();
+            });
         }
         assertThat(warnings.messages()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CacheManagerCustomizer", "JCacheManagerCustomizer"})
+    void customizerThatDoesNotRunGetsOneWarning(String type) {
+        withMock(bootClass(type)).run(context -> assertThat(context).hasNotFailed());
+        assertThat(warnings.messages()).singleElement().asString().contains("." + type + " has no effect");
     }
 
     @ParameterizedTest
@@ -170,7 +180,7 @@ class CacheSettingsTest {
             throws IOException {
         var config = Files.writeString(directory.resolve("regions.conf"), "caffeine.jcache.region {}");
         var manager = new AtomicReference<javax.cache.CacheManager>();
-        application
+        withMock(bootClass("JCacheManagerCustomizer"))
                 .withPropertyValues(
                         "spring.cache.jcache.config=" + config.toUri(), "spring.cache.jcache.provider=" + PROVIDER)
                 .withBean(SecondLevelCache.class)
@@ -223,6 +233,10 @@ class CacheSettingsTest {
             assertThat(cache.get("nobody")).isNull();
         });
         assertThat(warnings.messages()).isEmpty();
+    }
+
+    private <T> ApplicationContextRunner withMock(Class<T> type) {
+        return application.withBean(type, () -> mock(type));
     }
 
     /** Unlike {@code withPropertyValues}, this does not split a name at a colon. */

@@ -9,7 +9,6 @@ import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -17,7 +16,6 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cache.CacheManager;
-import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -54,15 +52,7 @@ public final class HoldfastCacheAutoConfiguration {
         return new JCacheRegistrar(environment);
     }
 
-    /** Does not rely on Spring Boot for this, because its cache support is optional in version 4. */
-    @Bean("cacheManager")
-    @ConditionalOnProperty(name = "spring.cache.type", havingValue = "none")
-    NoOpCacheManager disabledCacheManager() {
-        return new NoOpCacheManager();
-    }
-
     @Bean
-    @ConditionalOnMissingBean(CacheManager.class)
     HoldfastCacheManager cacheManager(
             Holdfast holdfast,
             HoldfastClientProperties client,
@@ -75,6 +65,7 @@ public final class HoldfastCacheAutoConfiguration {
                 .namePrefix(client.namePrefix())
                 .classLoader(beans.getBeanClassLoader())
                 .cacheNames(names.orElse(List.of()))
+                .disabled("none".equalsIgnoreCase(environment.getProperty("spring.cache.type")))
                 .onFirstUse(cache -> {
                     IgnoredCacheSettings.checkCase(
                             cache.getName(), properties.caches().keySet());
@@ -88,7 +79,6 @@ public final class HoldfastCacheAutoConfiguration {
     }
 
     @Bean
-    @ConditionalOnBean(HoldfastCacheManager.class)
     IgnoredCacheSettings holdfastIgnoredCacheSettings(
             ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {
         return new IgnoredCacheSettings(environment, beans);

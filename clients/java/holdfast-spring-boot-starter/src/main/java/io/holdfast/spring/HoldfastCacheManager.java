@@ -20,6 +20,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheAspectSupport;
+import org.springframework.cache.support.NoOpCache;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -34,6 +35,7 @@ public final class HoldfastCacheManager
 
     private final Map<String, HoldfastCache> caches = new ConcurrentHashMap<>();
     private final List<String> declaredNames;
+    private final boolean isDisabled;
     private final Holdfast holdfast;
     private final String namePrefix;
     private final Duration initialTtl;
@@ -60,6 +62,7 @@ public final class HoldfastCacheManager
 
     private HoldfastCacheManager(Builder builder) {
         declaredNames = List.copyOf(builder.cacheNames);
+        isDisabled = builder.isDisabled;
         holdfast = builder.holdfast;
         namePrefix = builder.namePrefix;
         initialTtl = builder.initialTtl;
@@ -82,7 +85,7 @@ public final class HoldfastCacheManager
 
     @Override
     public Cache getCache(String name) {
-        var cache = caches.get(name);
+        var cache = isDisabled ? new NoOpCache(name) : caches.get(name);
         if (cache != null) {
             return cache;
         }
@@ -143,6 +146,7 @@ public final class HoldfastCacheManager
         private String namePrefix = "";
         private Duration initialTtl = Duration.ofHours(1);
         private Boolean isTransactionAware;
+        private boolean isDisabled;
         private CacheOptions defaults = CacheOptions.defaults();
         private ClassLoader classLoader = ClassUtils.getDefaultClassLoader();
         private Consumer<HoldfastCache> listener = cache -> {};
@@ -204,6 +208,12 @@ public final class HoldfastCacheManager
         /** Sets the class loader of cached values. The default is the current thread's context class loader. */
         public Builder classLoader(ClassLoader loader) {
             classLoader = loader;
+            return this;
+        }
+
+        /** Sets whether the caches store nothing and send no requests. */
+        Builder disabled(boolean disabled) {
+            isDisabled = disabled;
             return this;
         }
 

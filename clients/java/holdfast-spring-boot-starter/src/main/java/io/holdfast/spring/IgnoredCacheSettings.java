@@ -23,15 +23,22 @@ record IgnoredCacheSettings(ConfigurableEnvironment environment, ConfigurableLis
 
     /** The properties under {@code spring.cache}, each with the one that replaces it. */
     private static final Map<String, String> REPLACEMENTS = Map.of(
-            "type", PREFIX + ".enabled",
-            "redis.time-to-live", PREFIX + ".defaults.ttl",
-            "redis.cache-null-values", PREFIX + ".defaults.cache-null-values",
-            "redis.key-prefix", "holdfast.client.name-prefix",
-            "redis.use-key-prefix", "holdfast.client.name-prefix",
-            "redis.enable-statistics", "management.metrics.enable.cache",
-            "caffeine.spec", PREFIX + ".defaults.ttl",
-            "couchbase.expiration", PREFIX + ".defaults.ttl",
-            "infinispan.config", PER_CACHE);
+            "redis.time-to-live",
+            PREFIX + ".defaults.ttl",
+            "redis.cache-null-values",
+            PREFIX + ".defaults.cache-null-values",
+            "redis.key-prefix",
+            "holdfast.client.name-prefix",
+            "redis.use-key-prefix",
+            "holdfast.client.name-prefix",
+            "redis.enable-statistics",
+            "management.metrics.enable.cache",
+            "caffeine.spec",
+            PREFIX + ".defaults.ttl",
+            "couchbase.expiration",
+            PREFIX + ".defaults.ttl",
+            "infinispan.config",
+            PER_CACHE);
 
     private static final Pattern OPTION =
             Pattern.compile("(?i)holdfast[._]client[._]cache[._]((caches|defaults)[._\\[].+)");
@@ -43,15 +50,18 @@ record IgnoredCacheSettings(ConfigurableEnvironment environment, ConfigurableLis
 
     @Override
     public void afterSingletonsInstantiated() {
+        var type = environment.getProperty("spring.cache.type", "");
+        if (!type.isEmpty() && !type.equalsIgnoreCase("none")) {
+            warn("spring.cache.type", PREFIX + ".enabled");
+        }
         REPLACEMENTS.forEach(this::checkProperty);
         if (!beans.containsSingleton(JCacheRegistrar.BEAN)) {
             List.of("jcache.config", "jcache.provider").forEach(name -> checkProperty(name, PER_CACHE));
+            checkBean(BootCache.className("JCacheManagerCustomizer"));
         }
-        Stream.of(
-                        "org.springframework.data.redis.cache.RedisCacheConfiguration",
-                        BootCache.className("RedisCacheManagerBuilderCustomizer"))
-                .filter(type -> BootCache.hasBean(type, beans))
-                .forEach(type -> warn("The bean of type " + type, PER_CACHE));
+        checkBean("org.springframework.data.redis.cache.RedisCacheConfiguration");
+        checkBean(BootCache.className("RedisCacheManagerBuilderCustomizer"));
+        checkBean(BootCache.className("CacheManagerCustomizer"));
         environment.getPropertySources().stream()
                 .flatMap(source -> source instanceof EnumerablePropertySource<?> enumerable
                         ? Stream.of(enumerable.getPropertyNames())
@@ -63,6 +73,12 @@ record IgnoredCacheSettings(ConfigurableEnvironment environment, ConfigurableLis
     private void checkProperty(String name, String replacement) {
         if (environment.containsProperty("spring.cache." + name)) {
             warn("spring.cache." + name, replacement);
+        }
+    }
+
+    private void checkBean(String type) {
+        if (BootCache.hasBean(type, beans)) {
+            warn("The bean of type " + type, PER_CACHE);
         }
     }
 
