@@ -67,6 +67,11 @@
             <artifactId>spring-boot-starter-test</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-cache-test</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

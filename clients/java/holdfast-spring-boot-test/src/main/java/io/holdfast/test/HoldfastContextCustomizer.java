@@ -13,6 +13,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.MutablePropertySources;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.MergedContextConfiguration;
 
@@ -25,6 +26,7 @@ record HoldfastContextCustomizer(@Nullable Class<?> owner) implements ContextCus
 
     private static final String NAME_PREFIX = "holdfast.client.name-prefix";
     private static final String QUEUE_PREFIX = "holdfast.client.queue-prefix";
+    private static final String CACHE_TYPE = "spring.cache.type";
     private static final AtomicInteger CONTEXTS = new AtomicInteger();
 
     @Override
@@ -42,6 +44,7 @@ record HoldfastContextCustomizer(@Nullable Class<?> owner) implements ContextCus
             boolean isWhole = AutoConfigurationPackages.has(beans)
                     && environment.getProperty(EnableAutoConfiguration.ENABLED_OVERRIDE_PROPERTY, Boolean.class, true);
             properties.put("holdfast.test.partial-context", !isWhole);
+            keepCaches(environment.getPropertySources());
         });
 
         // Unlike the property, this bean also replaces the application's key, SSL bundle and connection details.
@@ -58,5 +61,16 @@ record HoldfastContextCustomizer(@Nullable Class<?> owner) implements ContextCus
         var beans = (BeanDefinitionRegistry) context.getBeanFactory();
         beans.registerBeanDefinition("holdfastTestConnectionDetails", connection);
         beans.registerBeanDefinition("holdfastTester", tester);
+    }
+
+    /**
+     * Overrides the {@code spring.cache.type=none} of {@code @AutoConfigureCache}, which is part of every slice in Spring
+     * Boot 3. Boot's own caches stay disabled, because their conditions have already been evaluated.
+     */
+    private static void keepCaches(MutablePropertySources sources) {
+        var annotations = sources.get("Annotations");
+        if (annotations != null && annotations.containsProperty(CACHE_TYPE)) {
+            sources.addFirst(new MapPropertySource("holdfastTestCaches", Map.of(CACHE_TYPE, "")));
+        }
     }
 }

@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.cache.test.autoconfigure.AutoConfigureCache;
 import org.springframework.boot.test.autoconfigure.json.JsonTest;
+import org.springframework.cache.CacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.messaging.handler.annotation.Header;
@@ -25,6 +27,7 @@ import org.springframework.test.context.TestPropertySource;
 
 /** Tests the test support in a slice, which lacks the listener that application.yaml configures. */
 @JsonTest(properties = {"logging.level.root=warn", "spring.main.banner-mode=off", "holdfast.client.session.ttl=1m"})
+@AutoConfigureCache // part of every slice in Spring Boot 3
 @AutoConfigureHoldfast
 @Import({TestSupportTest.Stock.class, TestSupportTest.Reports.class})
 class TestSupportTest {
@@ -83,6 +86,13 @@ class TestSupportTest {
     void sliceHasLocksAndTheTemplate(@Autowired Stock stock, @Autowired HoldfastTemplate holdfast) {
         assertThat(stock.token()).isPositive();
         assertThat(holdfast.send("invoices", new Invoice(1, 100))).isNotEmpty();
+    }
+
+    @Test
+    void sliceHasCaches(@Autowired CacheManager manager) {
+        var cache = manager.getCache("prices");
+        cache.put("tea", 3);
+        assertThat(cache.get("tea", Integer.class)).isEqualTo(3);
     }
 
     @Test
