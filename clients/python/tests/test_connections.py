@@ -16,7 +16,7 @@ from typing import Any
 
 import pytest
 from stub_node import Reply, Seen, StubNode
-from support import TIMEOUT, eventually
+from support import TIMEOUT, Launcher, eventually
 
 from holdfast_client import ConfigurationError, Entry, Holdfast, UnavailableError
 
@@ -281,3 +281,14 @@ def test_call_that_cannot_connect_leaves_the_connection_of_keepalives_open(stub:
         eventually(lambda: len(stub.seen("keepalive")) > count or not hold.held)
         assert hold.held
         addresses[0] = "127.0.0.1"
+
+
+def test_read_on_a_dropped_connection_raises_no_sigpipe(secure: StubNode, pem: Path, launch: Launcher) -> None:
+    reader = launch("sigpipe.py", secure.url, str(pem))
+    assert reader.stdout
+    assert reader.stdout.readline() == "connected\n"
+    dropped = secure.requests[-1].connection
+    socket.socket.shutdown(dropped, socket.SHUT_RDWR)  # without TLS's farewell, as when a node is killed
+    eventually(lambda: dropped.fileno() < 0)
+    reader.communicate("\n", TIMEOUT)
+    assert reader.returncode == 0

@@ -1,10 +1,14 @@
 """Tests the first attempt of a blocking read, which runs on the caller's thread."""
 
 import gzip
+import signal
 import socket
+import sys
+import threading
 import time
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 import pytest
 from stub_node import Reply, Seen, StubNode
@@ -94,6 +98,36 @@ def test_direct_attempt_counts_towards_the_timeout(stub: StubNode) -> None:
             client.cache("c").get_many(["k"])
         assert time.monotonic() - start >= 2
         assert len(stub.seen("batch-get")) <= 3  # each attempt takes a third
+
+
+def test_timeout_may_exceed_that_of_any_socket(stub: StubNode) -> None:
+    stub.respond = lambda _: Reply(b"x")
+    with Holdfast(stub.url, request_timeout=sys.maxsize) as client:
+        assert [value(client.cache("c")), value(client.cache("c"))] == [b"x", b"x"]
+
+
+def test_alarm_of_the_application_ends_a_read(stub: StubNode, cache: Cache) -> None:
+    caller, raised, signalling = threading.get_ident(), threading.Event(), threading.Lock()
+
+    def on_alarm(_: int, frame: Any) -> None:
+        # asyncio discards an OSError while it wakes its loop.
+        if not raised.is_set() and not frame.f_globals["__name__"].startswith("asyncio"):
+            raised.set()
+            raise TimeoutError("the application's limit")
+
+    def respond(_: Seen) -> None:
+        with signalling:
+            while not raised.wait(0.05):
+                signal.pthread_kill(caller, signal.SIGALRM)
+
+    stub.respond, previous = respond, signal.signal(signal.SIGALRM, on_alarm)
+    try:
+        with pytest.raises(TimeoutError, match="the application's limit"):
+            cache.get("k")
+    finally:
+        raised.set()
+        with signalling:
+            signal.signal(signal.SIGALRM, previous)
 
 
 def test_rotated_key_is_used(stub: StubNode, tmp_path: Path) -> None:

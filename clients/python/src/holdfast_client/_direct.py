@@ -1,6 +1,8 @@
 """Reads cache entries on the caller's thread, which avoids two switches to and from the private loop."""
 
+import signal
 import socket
+import sys
 from collections import deque
 from contextlib import suppress
 from time import monotonic
@@ -12,6 +14,9 @@ from ._threads import uses_gevent
 from ._transport import IDLE_SECONDS, Node, Request, Transport, classify, draft
 
 _SOCKETS_MAX = 32
+_ATTEMPT_SECONDS_MAX = 3600
+"""A socket refuses a timeout that stands for "unlimited", such as `sys.maxsize`."""
+
 _RECEIVE_BYTES = 64 * 1024
 _NEEDS_CODEC = frozenset(("connection", "content-encoding", "transfer-encoding"))
 _ANY_READ = DraftRequest("GET", "/", {"Host": "holdfast"}, b"").checked()
@@ -29,7 +34,7 @@ class DirectReader:
     def read(self, request: Request) -> Response | None:
         """Returns None if the transport must send the request."""
         # gevent's sockets belong to one thread, and only the private loop can abandon a slow source of the key.
-        if uses_gevent() or self._transport.config.key_may_block:
+        if uses_gevent() or self._transport.config.key_may_block or _signals_interfere():
             return None
         try:
             idle = self._slots.pop()
@@ -37,7 +42,7 @@ class DirectReader:
             return None
         node, start = min(self._transport.nodes, key=lambda node: node.failed_at), monotonic()
         config = self._transport.config
-        deadline = start + (config.cache_timeout or config.timeout) / 3
+        deadline = start + min((config.cache_timeout or config.timeout) / 3, _ATTEMPT_SECONDS_MAX)
         try:
             if idle and not idle.leads_to(node.endpoint):
                 idle.close()
@@ -133,6 +138,13 @@ class _Socket:
 
     def close(self) -> None:
         self._stream.close()
+
+
+def _signals_interfere() -> bool:
+    """An alarm's `TimeoutError` would pass for the socket's, and TLS on a dropped connection raises SIGPIPE."""
+    return sys.platform != "win32" and (
+        callable(signal.getsignal(signal.SIGALRM)) or signal.getsignal(signal.SIGPIPE) is signal.SIG_DFL
+    )
 
 
 def _remaining(deadline: float) -> float:
