@@ -17,7 +17,7 @@ from django.test import override_settings
 from stub_node import StubNode
 from support import TIMEOUT, eventually
 
-from holdfast_client import Holdfast, UnavailableError
+from holdfast_client import Holdfast, UnavailableError, _http
 from holdfast_client._entries import digest
 from holdfast_client._runtime import block
 from holdfast_client._transport import Request
@@ -83,6 +83,13 @@ def test_oversized_value_removes_the_old_one(backend: Any, caplog: pytest.LogCap
     assert backend.get_or_set("a", lambda: OVERSIZED) == OVERSIZED
     assert backend.get_many("abcd") == {"d": 2}
     assert "cannot cache a value" in caplog.text
+
+
+def test_large_batch_does_not_wait_for_a_rejection(backend: Any, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(_http, "_REJECTION_SECONDS", TIMEOUT)  # outlasts an attempt, as with the default timeout
+    values = {f"k{number}": bytes(100_000) for number in range(15)}
+    assert backend.set_many(values | {"oversized": bytes(1_500_000)}) == ["oversized"]
+    assert backend.get_many(values) == values
 
 
 def test_deleted_cache_is_created_again(backend: Any, client: Holdfast, name: str) -> None:

@@ -18,6 +18,7 @@ from ._entries import (
     entry_of,
     entry_of_row,
     entry_path,
+    oversized,
     put_batches,
     stored_keys,
 )
@@ -221,7 +222,9 @@ class AsyncCache:
         """Stores values independently of each other. If any is refused, raises `BatchError` after storing the rest."""
         stored = stored_keys(values)
         contents = {stored[key]: self._context.encode(value) for key, value in values.items()}
-        refused = await self._change_all("batch-put", put_batches(contents, ttl, tags))
+        refused = oversized(contents)
+        fitting = {key: content for key, content in contents.items() if key not in refused}
+        refused |= await self._change_all("batch-put", put_batches(fitting, ttl, tags))
         if refused:
             cause = next(iter(refused.values()))
             error = BatchError(f"not all entries were stored: {cause}", cause.code, cause.status)
@@ -376,7 +379,7 @@ class AsyncCache:
             except HoldfastError as error:
                 if error.status != 413:
                     raise
-                refused |= {item["key"]: error for item in items}  # one value can exceed the limit of a request
+                refused |= {item["key"]: error for item in items}  # a proxy may have a lower limit than a node
         return refused
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from urllib.parse import quote
 
-from ._errors import from_problem
+from ._errors import HoldfastError, from_problem
 from ._http import Response
 from ._outgoing import batches
 from ._transport import Request
@@ -16,10 +16,9 @@ MISSES = ("entry-unknown", "entry-absent")
 DIGEST_MARKER = "sha256:"
 
 _KEY_BYTES_MAX = 512
+_VALUE_BYTES_MAX = 1024 * 1024
 _BATCH_MAX = 1000
 """So many keys also fit into one request, whatever their characters."""
-
-_BATCH_BYTES = 2 * 1024 * 1024
 
 
 @dataclass(frozen=True)
@@ -70,13 +69,22 @@ def entry_of_row(serializer: Serializer | None, row: Json, stale: bool) -> Entry
     return decoded_by(serializer, entry)
 
 
+def oversized(contents: dict[str, Content]) -> dict[str, HoldfastError]:
+    """Refuses what a node would. In a batch, such a value would make the connection await a rejection in vain."""
+    problem = {
+        "code": "body-too-large",
+        "detail": f"a value must have at most {_VALUE_BYTES_MAX} bytes; reduce its size",
+    }
+    return {key: from_problem(413, problem) for key, each in contents.items() if len(each.data) > _VALUE_BYTES_MAX}
+
+
 def put_batches(contents: dict[str, Content], ttl: Duration | None, tags: Sequence[str]) -> Iterator[list[Json]]:
     shared = members(value_encoding="base64", ttl=ttl, tags=checked_tags(tags))
     items = [
         {"key": key, "value": base64.b64encode(content.data).decode(), "contentType": content.content_type, **shared}
         for key, content in contents.items()
     ]
-    return batches(items, _BATCH_MAX, _BATCH_BYTES)
+    return batches(items, _BATCH_MAX)
 
 
 def delete_batches(keys: Iterable[str]) -> list[list[Json]]:

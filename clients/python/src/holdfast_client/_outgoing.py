@@ -73,12 +73,12 @@ def as_items(messages: Iterable[object], serializer: Serializer | None) -> list[
     return items
 
 
-def batches(items: list[Json], count_max: int = BATCH_MAX, bytes_max: int = _BATCH_BYTES) -> Iterator[list[Json]]:
+def batches(items: list[Json], count_max: int = BATCH_MAX) -> Iterator[list[Json]]:
     batch: list[Json] = []
     total = 0
     for item in items:
         size = len(as_json(item).data)
-        if batch and (len(batch) == count_max or total + size > bytes_max):
+        if batch and (len(batch) == count_max or total + size > _BATCH_BYTES):
             yield batch
             batch, total = [], 0
         batch.append(item)
