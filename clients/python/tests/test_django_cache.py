@@ -6,6 +6,7 @@ import threading
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from importlib import import_module
 from typing import Any
 
 import django
@@ -14,7 +15,7 @@ from django.core import checks
 from django.core.cache import cache, caches
 from django.core.exceptions import ImproperlyConfigured
 from django.test import override_settings
-from stub_node import StubNode
+from stub_node import Reply, StubNode
 from support import TIMEOUT, eventually
 
 from holdfast_client import Holdfast, UnavailableError, _http
@@ -90,6 +91,17 @@ def test_large_batch_does_not_wait_for_a_rejection(backend: Any, monkeypatch: py
     values = {f"k{number}": bytes(100_000) for number in range(15)}
     assert backend.set_many(values | {"oversized": bytes(1_500_000)}) == ["oversized"]
     assert backend.get_many(values) == values
+
+
+@pytest.mark.parametrize("engine", ["cache", "cached_db"])
+def test_session_key_does_not_leave_the_process(stub: StubNode, engine: str) -> None:
+    stub.respond = lambda _: Reply(b"1")
+    with override_settings(
+        CACHES={"default": alias(stub.url, cache_timeout=TIMEOUT)}, INSTALLED_APPS=["django.contrib.sessions"]
+    ):
+        assert import_module(f"django.contrib.sessions.backends.{engine}").SessionStore().exists("secret00")
+    [request] = stub.requests
+    assert "secret00" not in request.line
 
 
 def test_deleted_cache_is_created_again(backend: Any, client: Holdfast, name: str) -> None:

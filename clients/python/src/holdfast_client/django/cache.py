@@ -27,8 +27,11 @@ _TAGS = ("django",)
 
 _SETTINGS = ("max_bytes", "eviction", "jitter", "copies", "backing")
 _TIMEOUT_SECONDS = 5
-_NEEDS_DIGEST = re.compile(rf"\A(\.{{0,2}}\Z|{DIGEST_MARKER})|[\ud800-\udfff]")
-"""The keys that the client would refuse, or confuse with a digest. It replaces long keys itself."""
+_NEEDS_DIGEST = re.compile(rf"\A(\.{{0,2}}\Z|{DIGEST_MARKER})|[\ud800-\udfff]|django\.contrib\.sessions\.")
+"""The keys that the client would refuse or confuse with a digest. It replaces long keys itself.
+
+Also those of sessions: they contain the cookie, and keys appear in errors, access logs and the audit trail.
+"""
 
 
 class _Target:
@@ -198,7 +201,7 @@ class HoldfastCache(BaseCache):  # type: ignore[misc]
         except HoldfastError as error:
             if error.status != 413:
                 raise
-            # Raising would fail a page that is merely too large to cache. The key is omitted: it may be a session's.
+            # Raising would fail a page that is merely too large to cache.
             log.warning("cannot cache a value of %d bytes in %s: %s", len(data), self.target.name, error)
             return False
 
