@@ -221,6 +221,8 @@ def test_messages_are_checked_against_their_records(site: Site) -> None:
         ({"url": "node:8081"}, "must have the form"),
         ({"queue": {"visibility": "30s"}}, "visibility must be a number of seconds"),
         ({"queue": {"ttl": 5}}, "cannot have 'ttl'"),
+        ({"queue": {"rate": "10/s"}}, "'rate' must be a dict"),
+        ({"queue": {"rate": {"count": 10, "seconds": 1}}}, "use one of count, per, burst"),
         ({"result_ttl": 0}, "result_ttl must be positive"),
     ],
 )

@@ -1,7 +1,7 @@
 """Validates the options of the backends, and shares their clients."""
 
 from collections.abc import Callable, Collection, Mapping
-from typing import Any, Literal, TypeVar, get_args, get_origin, get_type_hints
+from typing import Any, Literal, TypeVar, get_args, get_origin, get_type_hints, is_typeddict
 
 from django.core.exceptions import ImproperlyConfigured
 
@@ -44,6 +44,8 @@ def creation_settings(option: str, given: object, declaration: type, names: Coll
             raise ValueError(f"{name} must be one of {get_args(hints[name])}, but is {value!r}")
         if hints[name] is int and (type(value) is not int or value < 0):
             raise ValueError(f"{name} must be an integer of at least 0, but is {value!r}")
+        if is_typeddict(hints[name]):
+            creation_settings(name, value, hints[name], hints[name].__annotations__)
     members(**settings)  # checks the durations
     return settings
 
