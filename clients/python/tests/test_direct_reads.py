@@ -51,6 +51,7 @@ def test_reads_share_a_connection_without_the_private_loop(
     pooled, first, second = stub.requests
     assert pooled.connection is not first.connection is second.connection
     assert pooled.headers.items() == first.headers.items()
+    assert "Holdfast-Routing" not in first.headers, "a node would not serve the hit on its fast path"
 
 
 @pytest.mark.parametrize(

@@ -267,11 +267,12 @@ def failure_of(error: OSError, progress: Progress, has_connected: bool) -> Failu
 
 
 def draft(node: Node, request: Request, key: str) -> DraftRequest:
-    headers = {"Holdfast-Routing": "forward", "Accept-Encoding": "identity", **request.headers}
+    headers = {"Accept-Encoding": "identity", **request.headers}
     if request.uncertain:
         headers.update(request.retry_headers)
+    # Reads are never redirected, and the routing header would keep a cache hit off a node's fast path.
     if request.method != "GET":
-        headers["Idempotency-Key"] = request.key
+        headers |= {"Holdfast-Routing": "forward", "Idempotency-Key": request.key}
     if key:
         headers["Authorization"] = f"Bearer {key}"
     data = b""
