@@ -168,7 +168,7 @@ class Delivery:
             self.cancel("no node extended its visibility timeout in time")
         elif running > _SLOW_HANDLER_VISIBILITIES * self.visibility and self._timeout == math.inf:
             if not self._reported_slow:
-                log.warning("the handler of %s has run for %.0f s; set handler_timeout to limit it", self, running)
+                log.warning("the handler of %s has run for %.0f s; check that it is not blocked", self, running)
             self._reported_slow = True
 
     def cancel(self, reason: str) -> None:
