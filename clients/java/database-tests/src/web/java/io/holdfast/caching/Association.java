@@ -48,13 +48,8 @@ enum Association {
                 .collect(Collectors.joining());
         var xml = MAPPING.formatted(
                 forward(fetch, isTwoWay), unmapped, isTwoWay ? backward() : "<transient name='parent'/>");
-        var database = new Configuration()
-                .addInputStream(new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8)))
-                .setProperty("jakarta.persistence.jdbc.url", "jdbc:h2:mem:" + UUID.randomUUID())
-                .setProperty("hibernate.hbm2ddl.auto", "create-only")
-                .setProperty("hibernate.generate_statistics", "true")
-                .setProperty("hibernate.session.events.log", "false")
-                .buildSessionFactory();
+        var database = openDatabase(
+                new Configuration().addInputStream(new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8))));
         var rows = this == TO_ONE
                 ? List.of(
                         "insert into Child (id, name) select x, 'child ' || x from system_range(1, 2)",
@@ -65,6 +60,15 @@ enum Association {
         database.inTransaction(session ->
                 rows.forEach(sql -> session.createNativeMutationQuery(sql).executeUpdate()));
         return database;
+    }
+
+    /** Creates a database with empty tables for the mappings. */
+    static SessionFactory openDatabase(Configuration mappings) {
+        return mappings.setProperty("jakarta.persistence.jdbc.url", "jdbc:h2:mem:" + UUID.randomUUID())
+                .setProperty("hibernate.hbm2ddl.auto", "create-only")
+                .setProperty("hibernate.generate_statistics", "true")
+                .setProperty("hibernate.session.events.log", "false")
+                .buildSessionFactory();
     }
 
     private String forward(FetchType fetch, boolean isTwoWay) {

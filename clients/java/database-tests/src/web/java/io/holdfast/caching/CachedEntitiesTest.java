@@ -15,6 +15,7 @@ import java.util.function.Function;
 import org.hibernate.Hibernate;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
+import org.hibernate.cfg.Configuration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -166,6 +167,18 @@ class CachedEntitiesTest {
             cache.put(keyPrefix, value);
             assertThat(cache.get(keyPrefix).get()).usingRecursiveComparison().isEqualTo(value);
         }
+    }
+
+    @Test
+    void comparatorIsNotCachedUnlessTheFieldIsDeclaredAsSorted() {
+        database = Association.openDatabase(new Configuration().addAnnotatedClass(Glossary.class));
+        database.inTransaction(session -> session.persist(new Glossary()));
+        Function<Session, Glossary> query = session -> session.find(Glossary.class, 0L);
+        cached("1", query);
+        var hit = cached("1", query);
+        assertThat(runs).hasValue(1);
+        assertThat(hit.terms).containsExactly("a", "B");
+        assertThat(hit.pages.keySet()).containsExactly("a", "B");
     }
 
     @Test

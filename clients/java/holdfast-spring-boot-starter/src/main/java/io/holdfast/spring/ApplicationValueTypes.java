@@ -157,9 +157,11 @@ final class ApplicationValueTypes {
     /** Replaces a library's collection with an equal JDK collection if the field is declared as an interface. */
     private static Object withJdkCollection(Class<?> declared, Object value) {
         boolean isInterface = declared == List.class || declared == Set.class || declared == Map.class;
+        if (isInterface && HibernateValues.isCollection(value)) {
+            return new HibernateValues.Unsorted(value); // copying would load it
+        }
         if (!isInterface
                 || value == null
-                || HibernateValues.isCollection(value) // copying would load it
                 || BuiltInValueTypes.isJdk(value.getClass())
                 || BuiltInValueTypes.of(value) != null) {
             return value;

@@ -24,6 +24,9 @@ final class HibernateValues {
     private static final boolean IS_PRESENT = ClassUtils.isPresent(
             "org.hibernate.collection.spi.PersistentCollection", HibernateValues.class.getClassLoader());
 
+    /** A persistent collection in a field that does not need its comparator, which may be impossible to cache. */
+    record Unsorted(Object collection) {}
+
     private final boolean mayLoad;
     private boolean hasLoaded;
     private boolean hasLoadedTwoWay;
@@ -51,19 +54,27 @@ final class HibernateValues {
             requireLoaded(proxy, proxy.getHibernateLazyInitializer().getEntityName());
             return Hibernate.unproxy(proxy);
         }
-        if (!isCollection(value)) {
-            return value;
+        if (value instanceof Unsorted unsorted) {
+            return copy(unsorted.collection(), false);
         }
+        return isCollection(value) ? copy(value, true) : value;
+    }
+
+    private Object copy(Object value, boolean keepsComparator) {
         if (mayLoad && !Hibernate.isInitialized(value) && Loader.tryLoad(value)) {
             hasLoaded = true;
             hasLoadedTwoWay |= isTwoWay(value);
         }
         requireLoaded(value, ((PersistentCollection<?>) value).getRole());
         if (value instanceof Map<?, ?> map) {
-            return map instanceof SortedMap<?, ?> sorted ? new TreeMap<>(sorted) : new LinkedHashMap<>(map);
+            return keepsComparator && map instanceof SortedMap<?, ?> sorted
+                    ? new TreeMap<>(sorted)
+                    : new LinkedHashMap<>(map);
         }
         if (value instanceof Set<?> set) {
-            return set instanceof SortedSet<?> sorted ? new TreeSet<>(sorted) : new LinkedHashSet<>(set);
+            return keepsComparator && set instanceof SortedSet<?> sorted
+                    ? new TreeSet<>(sorted)
+                    : new LinkedHashSet<>(set);
         }
         return new ArrayList<>((Collection<?>) value);
     }
