@@ -33,7 +33,7 @@ final class Examples {
         String[] nodes = {"http://127.0.0.1:8081", "http://127.0.0.1:8082"};
         var options = LockOptions.waiting(Duration.ofSeconds(5));
         try (Holdfast holdfast = Holdfast.connect(nodes);
-                Hold lock = holdfast.locks().acquire("invoice", options)) {
+                Hold lock = holdfast.locks().acquire("accounts", options)) {
             ledger.write(entry, lock.token()); // rejects older tokens
         }
     }
