@@ -23,8 +23,8 @@ public final class StatusProblems {
             case 431 ->
                 Problem.of(
                         ProblemType.BAD_REQUEST.withStatus(status),
-                        "the headers are too large: send a smaller token or fewer headers, or raise"
-                                + " server.max-http-request-header-size (8 KB by default) on all nodes");
+                        "the headers are too large: send a smaller token or fewer headers, delete this host's cookies,"
+                                + " or raise server.max-http-request-header-size (8 KB by default) on all nodes");
             case 429, 503 -> CapacityProblems.overloaded("the node cannot take more requests; try again shortly");
             case 500 -> internal();
             default ->

@@ -174,7 +174,7 @@ class NamedIssuersTest {
         var answer = get(ME, signed(user("role".repeat(2_000))));
 
         assertThat(answer.status()).isEqualTo(431);
-        assertThat(answer.detail()).contains("server.max-http-request-header-size");
+        assertThat(answer.detail()).contains("cookies", "server.max-http-request-header-size");
     }
 
     @Test
