@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests Swagger UI on a follower in a browser: it lists and filters the operations, executes one, shows the response
- * inside the window, and contacts no other host. Skipped without Chromium; with {@code -Dholdfast.browser=required},
- * fails instead.
+ * or the invalid input inside the window, and contacts no other host. Skipped without Chromium; with {@code
+ * -Dholdfast.browser=required}, fails instead.
  */
 @DisabledOnOs(OS.WINDOWS)
 @Order(SharedCluster.LAST)
@@ -74,6 +74,20 @@ class SwaggerPageIT {
                     await until(() => details.innerText.includes('holdfast-node') && details.innerText.includes('state'));
                     await until(() => live.getBoundingClientRect().top >= 0 && live.getBoundingClientRect().top < innerHeight);
                     return live.innerText + ' ' + details.innerText;""");
+            var buttonBottom = browser.run("""
+                    const block = document.querySelector('#operations-Locks-acquireLock');
+                    block.scrollIntoView();
+                    return Math.floor(block.querySelector('.execute').getBoundingClientRect().bottom);""");
+            browser.run("""
+                    const body = document.querySelector('#operations-Locks-acquireLock textarea');
+                    body.focus();
+                    body.select();
+                    document.execCommand('delete');""");
+            browser.run(UNTIL + """
+                    const block = document.querySelector('#operations-Locks-acquireLock');
+                    block.querySelector('.execute').click();
+                    const missingBody = await until(() => block.querySelector('textarea.invalid'));
+                    await until(() => Math.abs(missingBody.getBoundingClientRect().top) < 1);""");
             browser.run("document.querySelector('.operation-filter-input').focus();");
             browser.type("semaph");
             var filtered = browser.run(UNTIL + """
@@ -89,6 +103,9 @@ class SwaggerPageIT {
                     .contains("\"state\": \"HELD\"", "\"owner\": \"alice\"")
                     .containsIgnoringCase("holdfast-leader: ")
                     .containsIgnoringCase("holdfast-node: n" + follower);
+            assertThat(buttonBottom.asInt())
+                    .as("the button for a second request")
+                    .isBetween(0, 950);
             assertThat(filtered.asString()).isEqualTo("Semaphores");
             assertThat(browser.requested())
                     .isNotEmpty()

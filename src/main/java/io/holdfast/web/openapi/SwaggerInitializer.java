@@ -90,12 +90,12 @@ final class SwaggerInitializer extends SwaggerIndexPageTransformer {
     private static final String SHORT_FORMS = """
             const repeated = ['group', 'deduplicationId', 'priority', 'delay', 'deliverAt', 'ttl'].map(name => `[data-param-name=${name}]`);
             document.head.appendChild(document.createElement('style')).textContent = `
-              .execute-wrapper:has(.execute) { position: sticky; bottom: 0; }
+              :is(.execute-wrapper, .btn-group):has(.execute) { position: sticky; bottom: 0; }
               .parameters:has([data-param-name=Holdfast-Priority]) :is(${repeated}) { display: none; }`;
             document.addEventListener('click', (event) => {
               const operation = event.target.closest('.execute')?.closest('.opblock');
               // Swagger UI marks invalid input after the click, and then sends nothing.
-              setTimeout(() => operation?.querySelector('.validation-errors, .responses-wrapper').scrollIntoView(), 100);
+              setTimeout(() => operation?.querySelector('.invalid, .responses-wrapper').scrollIntoView(), 100);
             });
             """;
 
