@@ -7,8 +7,8 @@ import { known, members } from "./values.js";
 import { ignore, now } from "./waiting.js";
 
 const DEFAULT_NAMESPACE = "keyv";
-/** Outlasts the election of a leader. */
-const DEFAULT_TIMEOUT_MILLIS = 5000;
+/** If a leader stops responding, writes pause for over 4 s, and one attempt of three may go to that node. */
+const DEFAULT_TIMEOUT_MILLIS = 8000;
 const TTL_MILLIS_MAX = 365 * 86_400_000;
 const WARNING_INTERVAL_MILLIS = 60_000;
 /** How many values an iteration holds at once. */

@@ -26,7 +26,9 @@ _TAGS = ("django",)
 """Every entry has this tag, because a writer may purge a tag, but only an operator may clear a cache."""
 
 _SETTINGS = ("max_bytes", "eviction", "jitter", "copies", "backing")
-_TIMEOUT_SECONDS = 5
+_TIMEOUT_SECONDS = 8
+"""If a leader stops responding, writes pause for over 4 s, and one attempt of three may go to that node."""
+
 _NEEDS_DIGEST = re.compile(rf"\A(\.{{0,2}}\Z|{DIGEST_MARKER})|[\ud800-\udfff]|django\.contrib\.sessions\.")
 """The keys that the client would refuse or confuse with a digest. It replaces long keys itself.
 
