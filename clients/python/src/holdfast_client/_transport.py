@@ -272,7 +272,8 @@ def draft(node: Node, request: Request, key: str) -> DraftRequest:
         headers.update(request.retry_headers)
     # Reads are never redirected, and the routing header would keep a cache hit off a node's fast path.
     if request.method != "GET":
-        headers |= {"Holdfast-Routing": "forward", "Idempotency-Key": request.key}
+        headers["Holdfast-Routing"] = "forward"
+        headers["Idempotency-Key"] = request.key
     if key:
         headers["Authorization"] = f"Bearer {key}"
     data = b""
