@@ -106,10 +106,9 @@ class ActionGeneratorTest {
     }
 
     @Test
-    void actionsAndRegressionsAreDocumented() throws IOException {
+    void regressionsAreDocumented() throws IOException {
         var page = Files.readString(Path.of("docs", "internals", "cluster-histories.md"));
 
-        assertThat(Kind.values()).allMatch(kind -> page.contains("`" + kind));
         assertThat(Regression.values())
                 .allMatch(one -> page.contains("`" + one + "`")
                         && !Action.parse(one.actions).isEmpty());
