@@ -188,6 +188,13 @@ def test_outage_raises_and_then_fails_without_a_request(stub: StubNode) -> None:
             cache.get_or_set("k", pytest.fail)
 
 
+def test_default_timeout_outlasts_the_replacement_of_a_frozen_leader(stub: StubNode) -> None:
+    pause = iter([Reply(b"{}", [("Retry-After", "5")], 429)])
+    stub.respond = lambda _: next(pause, {"value": 7})
+    with override_settings(CACHES={"default": alias(stub.url)}):
+        assert cache.incr("k") == 7
+
+
 @pytest.mark.parametrize(
     ("options", "remedy"),
     [

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
-import { createServer } from "node:net";
+import { createServer } from "node:http";
 import { after, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Holdfast } from "holdfast-client";
@@ -29,6 +29,12 @@ async function pairsOf(keyv) {
   const pairs = new Map();
   for await (const [key, value] of keyv.iterator()) pairs.set(key, value);
   return pairs;
+}
+
+async function startStub(respond) {
+  const server = createServer((_, response) => respond(response)).on("connection", (socket) => socket.unref());
+  await once(server.listen(0, "127.0.0.1").unref(), "listening");
+  return `http://127.0.0.1:${server.address().port}`;
 }
 
 test("any string is a distinct key, and is iterated", async () => {
@@ -154,11 +160,9 @@ test("a store with its own client survives disconnect, which NestJS calls for ea
 });
 
 test("with a silent cluster, calls fail after one default timeout, with one warning for each kind", async (t) => {
-  const server = createServer((socket) => socket.unref().on("error", () => {}));
-  await once(server.listen(0, "127.0.0.1").unref(), "listening");
   const reported = [];
   const client = new Holdfast({
-    url: `http://127.0.0.1:${server.address().port}`,
+    url: await startStub(() => {}),
     requestTimeout: "1h",
     onWarning: (message) => reported.push(message),
   });
@@ -172,6 +176,16 @@ test("with a silent cluster, calls fail after one default timeout, with one warn
     "requests to the cache silent fail fast until it responds",
     ...["read", "write", "delete"].map((kind) => `a ${kind} of the Keyv store silent failed (reported once a minute)`),
   ]);
+});
+
+test("the default timeout outlasts the replacement of a frozen leader", async (t) => {
+  const statuses = [429];
+  const url = await startStub((response) =>
+    response.writeHead(statuses.pop() ?? 204, { "Holdfast-Node": "n1", "Retry-After": "5" }).end(),
+  );
+  const client = new Holdfast({ url });
+  t.after(() => client.close());
+  assert.equal(await createKeyv(client, "paused", { throwOnErrors: true }).delete("k"), true);
 });
 
 test("with throwOnErrors, a failure reaches the caller", async () => {
