@@ -12,7 +12,7 @@ import org.apache.tomcat.util.net.SocketEvent;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 
 /**
- * Tomcat's HTTP/1.1 protocol with the {@link PromptlyClosingEndpoint}, {@link DisconnectDetection}, and a fast path
+ * Tomcat's HTTP/1.1 protocol with the {@link HttpEndpoint}, {@link DisconnectDetection}, and a fast path
  * for the next request on a connection.
  *
  * <p>After each response, Tomcat hands the connection to its poller, which hands the next request to a new thread. On
@@ -35,7 +35,7 @@ public final class HttpProtocol extends Http11NioProtocol {
     }
 
     HttpProtocol(BooleanSupplier isSaturated) {
-        super(new PromptlyClosingEndpoint());
+        super(new HttpEndpoint());
         this.isSaturated = isSaturated;
     }
 

@@ -12,11 +12,16 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +30,7 @@ import java.util.function.BooleanSupplier;
 import org.apache.catalina.LifecycleException;
 import org.apache.catalina.connector.Connector;
 import org.apache.catalina.startup.Tomcat;
+import org.apache.coyote.http2.Http2Protocol;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -155,6 +161,30 @@ class HttpProtocolTest {
         Eventually.until(() -> tasksRunning.get() == 0);
     }
 
+    /** Over HTTP/2, one thread may close the connection while another still handles a request on it. */
+    @Test
+    void requestHasTheClientAddressAfterItsConnectionHasClosed() throws Exception {
+        start(() -> false);
+        var servlet = new LateAddressReader();
+        tomcat.addServlet("", "late", servlet).addMapping("/late");
+        var origin = URI.create("http://127.0.0.1:" + protocol.getLocalPort());
+        long connections;
+        try (var client = HttpClient.newHttpClient()) {
+            var upgrade = client.send(HttpRequest.newBuilder(origin).build(), BodyHandlers.discarding());
+            assertThat(upgrade.version()).isEqualTo(HttpClient.Version.HTTP_2);
+            var _ = client.sendAsync(
+                    HttpRequest.newBuilder(origin.resolve("/late")).build(), BodyHandlers.discarding());
+            servlet.started.join();
+            connections = protocol.getConnectionCount();
+            client.shutdownNow();
+        }
+        Eventually.until(() -> protocol.getConnectionCount() < connections);
+
+        servlet.closed.complete(null);
+
+        assertThat(servlet.address.join()).isEqualTo("127.0.0.1");
+    }
+
     private void start(BooleanSupplier isSaturated) throws LifecycleException {
         protocol = new HttpProtocol(isSaturated);
         protocol.setExecutor(this::startCounted);
@@ -162,6 +192,7 @@ class HttpProtocolTest {
         protocol.setMaxKeepAliveRequests(-1);
         protocol.setConnectionTimeout((int) TimeUnit.MINUTES.toMillis(10));
         var connector = new Connector(protocol);
+        connector.addUpgradeProtocol(new Http2Protocol());
         connector.setPort(0);
         tomcat.setBaseDir(directory.toString());
         tomcat.setConnector(connector);
@@ -194,6 +225,22 @@ class HttpProtocolTest {
             var line = new String(request.getInputStream().readAllBytes(), US_ASCII) + "\n";
             response.setContentLength(line.length());
             response.getOutputStream().print(line);
+        }
+    }
+
+    private static final class LateAddressReader extends HttpServlet {
+
+        private static final long serialVersionUID = 1L;
+
+        private final transient CompletableFuture<Void> started = new CompletableFuture<>();
+        private final transient CompletableFuture<Void> closed = new CompletableFuture<>();
+        private final transient CompletableFuture<String> address = new CompletableFuture<>();
+
+        @Override
+        protected void doGet(HttpServletRequest request, HttpServletResponse response) {
+            started.complete(null);
+            closed.join();
+            address.complete(request.getRemoteAddr());
         }
     }
 
