@@ -88,7 +88,7 @@ def test_slow_handler_is_reported_and_learns_of_a_purge(
     queue.send("job")
     queue.worker(lambda message: (queue.purge(states=["in-flight"]), message.cancelled.wait()))
     eventually(lambda: "its delivery has ended" in caplog.text)
-    assert caplog.text.count("set handler_timeout") == 1
+    assert caplog.text.count("check that it is not blocked") == 1
 
 
 def test_context_variable_does_not_reach_the_next_message(queue: Queue) -> None:
