@@ -98,7 +98,7 @@ def test_direct_attempt_counts_towards_the_timeout(stub: StubNode) -> None:
         with pytest.raises(UnavailableError):
             client.cache("c").get_many(["k"])
         assert time.monotonic() - start >= 2
-        assert len(stub.seen("batch-get")) <= 3  # each attempt takes a third
+        assert len(stub.seen("POST")) <= 3  # each attempt takes a third
 
 
 def test_timeout_may_exceed_that_of_any_socket(stub: StubNode) -> None:
