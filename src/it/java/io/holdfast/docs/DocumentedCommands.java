@@ -63,7 +63,7 @@ final class DocumentedCommands {
         return reasons;
     }
 
-    /** {@code KubernetesTrial}, {@code CertificateRenewalTest} and {@code .ci/check-image} run their own pages. */
+    /** {@code OverlayProceduresIT}, {@code CertificateRenewalTest} and {@code .ci/check-image} run their own pages. */
     static boolean runs(ShellExample example) {
         return !example.page().startsWith("k8s")
                 && !example.page().equals(Path.of("README.md"))

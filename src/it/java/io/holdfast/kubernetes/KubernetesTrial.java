@@ -5,92 +5,30 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Runs the documented procedures on a real Kubernetes. The first word of a test's name is its part in {@code prove/kubernetes}. */
-class KubernetesTrial extends OnKubernetes {
-
-    private static final String NODES = "pods -l app.kubernetes.io/name=holdfast";
-    private static final String AWAIT_STOP =
-            "until [ -z \"$(kubectl get -n holdfast " + NODES + " -o name)\" ]; do sleep 2; done";
+class KubernetesTrial extends ProcedureSteps {
 
     @Test
     void helmOperationsUnderTrafficLoseNothing() {
         shell.run(commandsIn(shell.run(Procedure.HELM_INSTALL)));
-        operate(Procedure.HELM_RESIZE, Procedure.HELM_SCALE_UP, Procedure.HELM_SCALE_DOWN);
-    }
-
-    @Test
-    void kustomizeOperationsUnderTrafficLoseNothing() throws IOException {
-        atEnd(Procedure.DELETE_POLICY.text());
-        assertThat(shell.run(Procedure.INSTALL)).contains("\"leader\":\"holdfast-");
-        edit("k8s/base/statefulset.yaml", "storage: 5Gi", "storage: 20Gi");
-        operate(Procedure.RESIZE, Procedure.SCALE_UP, Procedure.SCALE_DOWN);
-    }
-
-    private void operate(Procedure resize, Procedure scaleUp, Procedure scaleDown) {
-        var client = new ClientPod(shell);
-        client.underTraffic(() -> {
-            var pods = get(NODES, "{.items[*].metadata.uid}");
-            shell.run(resize);
-            awaitRollout();
-            assertThat(get(NODES, "{.items[*].metadata.uid}")).isEqualTo(pods);
-            shell.run(Procedure.REPLACE_VOLUME);
-            assertThat(get("pvc/data-holdfast-1", "{.spec.resources.requests.storage}"))
-                    .isEqualTo("20Gi");
-            shell.run(Procedure.RESTART);
-            shell.run(scaleUp);
-            shell.run(Procedure.REMOVE_NODE);
-            shell.run(scaleDown);
-        });
-        assertThat(claims()).hasSize(4);
-        assertThat(nodes(client, "standing")).filteredOn("VOTER"::equals).hasSize(4);
+        operate(new ClientPod(shell), Procedure.HELM_RESIZE, Procedure.HELM_SCALE_UP, Procedure.HELM_SCALE_DOWN);
     }
 
     @Test
     void helmSecuringAndReinstallingKeepTheData() {
         shell.run(Procedure.HELM_INSTALL);
-        var client = secure(Procedure.HELM_SECURE);
+        awaitRollout();
+        var client = new ClientPod(shell);
+        secure(client, Procedure.HELM_SECURE);
 
         shell.run(Procedure.HELM_UNINSTALL);
         shell.run(AWAIT_STOP);
         shell.run(INSTALL + "--set secure.enabled=true");
         awaitRollout();
         client.assertDataIsIntact();
-    }
-
-    @Test
-    void kustomizeSecuringAndUninstallingKeepTheData() throws IOException {
-        atEnd(Procedure.DELETE_POLICY.text());
-        shell.run(Procedure.INSTALL);
-        secure(Procedure.SECURE);
-
-        shell.run(Procedure.MONITORING_KEY);
-        assertThat(get("secret/holdfast-monitoring", "{.data.key}")).isNotEmpty();
-        shell.run("kubectl create namespace monitoring");
-        atEnd("kubectl delete namespace monitoring");
-        shell.run(Procedure.DASHBOARD);
-        definePrometheusKinds();
-        write("k8s/overlays/own/kustomization.yaml", Procedure.OWN_OVERLAY.text());
-        assertThat(shell.run("kubectl apply -k k8s/overlays/own --dry-run=server"))
-                .contains("servicemonitor");
-
-        var claims = claims();
-        shell.run(Procedure.UNINSTALL);
-        shell.run(AWAIT_STOP);
-        assertThat(claims()).isEqualTo(claims);
-    }
-
-    private ClientPod secure(Procedure procedure) {
-        awaitRollout();
-        var client = new ClientPod(shell);
-        shell.run(Procedure.CREATE_SECRETS);
-        shell.run(procedure);
-        client.useTlsAndTheAdminKey();
-        client.assertDataIsIntact();
-        return client;
     }
 
     @Test
@@ -238,18 +176,6 @@ class KubernetesTrial extends OnKubernetes {
 
         assertThat(get("pvc/data-holdfast-0", "{.spec.resources.requests.storage}"))
                 .isEqualTo("20Gi");
-    }
-
-    private void definePrometheusKinds() {
-        shell.run("kubectl create -f kubernetes/prometheus-kinds.yaml");
-        atEnd("kubectl delete -f kubernetes/prometheus-kinds.yaml");
-        shell.run("kubectl wait --for=condition=Established -f kubernetes/prometheus-kinds.yaml");
-    }
-
-    private static List<String> nodes(ClientPod client, String field) {
-        return client.get("cluster").at("nodes").items().stream()
-                .map(node -> node.at(field).text())
-                .toList();
     }
 
     private static String commandsIn(String notes) {

@@ -30,6 +30,8 @@ abstract class OnKubernetes {
             "helm install holdfast k8s/chart -n holdfast --create-namespace --set image.tag=latest ";
     static final String INSTALL_RELEASED =
             "helm install holdfast released/chart -n holdfast --create-namespace --set image.tag=release ";
+    static final String FIND_INSTALLATION =
+            "kubectl get namespace/holdfast validatingadmissionpolicy/holdfast-retention --ignore-not-found";
 
     private static final String JAVA_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms256m";
 
@@ -57,9 +59,7 @@ abstract class OnKubernetes {
         }
         copyManifests(Path.of("k8s"), "k8s");
         copyManifests(Path.of("target/release/k8s"), "released");
-        assertThat(
-                        shell.run(
-                                "kubectl get namespace/holdfast validatingadmissionpolicy/holdfast-retention --ignore-not-found"))
+        assertThat(shell.run(FIND_INSTALLATION))
                 .as("the tests delete what they use, so they need a cluster without Holdfast")
                 .isEmpty();
         atEnd("kubectl delete -n holdfast statefulsets --all\nkubectl delete -n holdfast pods --all --now\n"

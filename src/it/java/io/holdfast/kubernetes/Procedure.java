@@ -14,25 +14,25 @@ public enum Procedure {
     HELM_INSTALL("With Helm", 0),
     ZONE_VALUES("Zones and regions", 0),
     DATA_NODE_VALUES("Data nodes", 0),
-    REPLACE_VOLUME("A lost volume", 0, 2),
     EXPAND_CLAIM("A larger volume", 0),
     RESIZE("A larger volume", 1),
     HELM_RESIZE("A larger volume", 2),
+    REPLACE_VOLUME("A lost volume", 0, 2),
     SCALE_UP("More nodes", 0),
     HELM_SCALE_UP("More nodes", 1),
     RESTART("Restart or upgrade", 0, 2),
     REMOVE_NODE("Fewer nodes", 0),
     SCALE_DOWN("Fewer nodes", 1),
     HELM_SCALE_DOWN("Fewer nodes", 2),
-    UNINSTALL("Uninstalling", 0),
-    HELM_UNINSTALL("Uninstalling", 1),
-    DELETE_DATA("Uninstalling", 2),
-    DELETE_POLICY("Uninstalling", 3),
     CREATE_SECRETS("Keys and TLS", 0, 2),
     SECURE("Securing a running cluster", 0),
     HELM_SECURE("Securing a running cluster", 1),
     MONITORING_KEY("Monitoring", 0),
-    DASHBOARD("Monitoring", 1);
+    DASHBOARD("Monitoring", 1),
+    UNINSTALL("Uninstalling", 0),
+    HELM_UNINSTALL("Uninstalling", 1),
+    DELETE_DATA("Uninstalling", 2),
+    DELETE_POLICY("Uninstalling", 3);
 
     static final Path PAGE = Path.of("k8s", "README.md");
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ProcedureTest {
 
-    /** A new block needs a constant, and a step in {@link KubernetesTrial}. */
+    /** A new block needs a constant, and a step in {@link OverlayProceduresIT} or {@link KubernetesTrial}. */
     @Test
     void everyCodeBlockOfThePageIsAProcedure() {
         assertThat(Stream.of(Procedure.values()).flatMap(procedure -> procedure.blocks().stream()))

@@ -1,0 +1,61 @@
+package io.holdfast.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.fixture.Lane;
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Follows {@code k8s/README.md} with the overlays. {@link KubernetesTrial} runs the alternatives for Helm. */
+@Tag(Lane.KUBERNETES)
+class OverlayProceduresIT extends ProcedureSteps {
+
+    @Test
+    void pageWorksFromTopToBottomAndLosesNothing() throws IOException {
+        atEnd(Procedure.DELETE_POLICY.text());
+        assertThat(shell.run(Procedure.INSTALL)).contains("\"leader\":\"holdfast-");
+        checkOwnOverlay();
+        var client = new ClientPod(shell);
+
+        operate(client, Procedure.RESIZE, Procedure.SCALE_UP, Procedure.SCALE_DOWN);
+        removeFourthNode(client);
+        secure(client, Procedure.SECURE);
+        monitor();
+        uninstall();
+    }
+
+    private void checkOwnOverlay() throws IOException {
+        definePrometheusKinds();
+        write("k8s/overlays/own/kustomization.yaml", Procedure.OWN_OVERLAY.text());
+        assertThat(shell.run("kubectl apply -k k8s/overlays/own --dry-run=server"))
+                .contains("servicemonitor");
+    }
+
+    /** The page says to proceed one node at a time, down to three. */
+    private void removeFourthNode(ClientPod client) {
+        shell.run((Procedure.REMOVE_NODE.text() + Procedure.SCALE_DOWN.text())
+                .replace("holdfast-4", "holdfast-3")
+                .replace("replicas=4", "replicas=3"));
+        assertThat(nodes(client, "standing")).filteredOn("VOTER"::equals).hasSize(3);
+    }
+
+    private void monitor() {
+        shell.run(Procedure.MONITORING_KEY);
+        assertThat(get("secret/holdfast-monitoring", "{.data.key}")).isNotEmpty();
+        shell.run("kubectl create namespace monitoring");
+        atEnd("kubectl delete namespace monitoring");
+        shell.run(Procedure.DASHBOARD);
+    }
+
+    private void uninstall() {
+        var claims = claims();
+        shell.run(Procedure.UNINSTALL);
+        shell.run(AWAIT_STOP);
+        assertThat(claims()).hasSize(3).isEqualTo(claims);
+
+        shell.run(Procedure.DELETE_DATA);
+        shell.run(Procedure.DELETE_POLICY);
+        assertThat(shell.run(FIND_INSTALLATION)).isEmpty();
+    }
+}
