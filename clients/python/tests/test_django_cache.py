@@ -18,7 +18,7 @@ from django.test import override_settings
 from stub_node import Reply, StubNode
 from support import TIMEOUT, eventually
 
-from holdfast_client import Holdfast, UnavailableError, _http
+from holdfast_client import Holdfast, HoldfastError, UnavailableError, _http
 from holdfast_client._entries import digest
 from holdfast_client._runtime import block
 from holdfast_client._transport import Request
@@ -84,6 +84,26 @@ def test_oversized_value_removes_the_old_one(backend: Any, caplog: pytest.LogCap
     assert backend.get_or_set("a", lambda: OVERSIZED) == OVERSIZED
     assert backend.get_many("abcd") == {"d": 2}
     assert "cannot cache a value" in caplog.text
+
+
+def test_oversized_session_raises_and_keeps_its_data(backend: Any) -> None:
+    store = import_module("django.contrib.sessions.backends.cache").SessionStore
+    existing = store()
+    existing["user"] = 1
+    existing.save()
+    for session in (existing, store()):
+        session["upload"] = OVERSIZED
+        with pytest.raises(HoldfastError, match="cached_db"):
+            session.save()
+    assert dict(store(existing.session_key).items()) == {"user": 1}
+
+
+def test_oversized_copy_of_a_database_session_removes_the_old_copy(backend: Any) -> None:
+    with override_settings(INSTALLED_APPS=["django.contrib.sessions"]):
+        key = import_module("django.contrib.sessions.backends.cached_db").SessionStore("secret00").cache_key
+    backend.set(key, 1)
+    backend.set(key, OVERSIZED)
+    assert not backend.has_key(key)
 
 
 def test_large_batch_does_not_wait_for_a_rejection(backend: Any, monkeypatch: pytest.MonkeyPatch) -> None:

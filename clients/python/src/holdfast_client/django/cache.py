@@ -35,6 +35,9 @@ _NEEDS_DIGEST = re.compile(rf"\A(\.{{0,2}}\Z|{DIGEST_MARKER})|[\ud800-\udfff]|dj
 Also those of sessions: they contain the cookie, and keys appear in errors, access logs and the audit trail.
 """
 
+_SESSION_KEY = re.compile(r"django\.contrib\.sessions\.cache[a-z0-9]+")
+"""A session that exists only in the cache, unlike one of the engine `cached_db`."""
+
 
 class _Target:
     """The cache in the cluster that an alias uses."""
@@ -81,12 +84,12 @@ class HoldfastCache(BaseCache):  # type: ignore[misc]
 
     def set(self, key: object, value: object, timeout: Any = DEFAULT_TIMEOUT, version: int | None = None) -> None:
         stored, ttl = self._key(key, version), self._ttl(timeout)
-        if ttl is None or not self._put(stored, _encode(value), ttl):
+        if ttl is None or not self._put(key, stored, value, ttl):
             self._call(lambda cache: cache.delete(stored))
 
     def add(self, key: object, value: object, timeout: Any = DEFAULT_TIMEOUT, version: int | None = None) -> bool:
         stored, ttl = self._key(key, version), self._ttl(timeout)
-        return self._get(stored) is None if ttl is None else self._put(stored, _encode(value), ttl, if_absent=True)
+        return self._get(stored) is None if ttl is None else self._put(key, stored, value, ttl, if_absent=True)
 
     def set_many(self, data: Mapping[T, object], timeout: Any = DEFAULT_TIMEOUT, version: int | None = None) -> list[T]:
         if (ttl := self._ttl(timeout)) is None:
@@ -197,11 +200,15 @@ class HoldfastCache(BaseCache):  # type: ignore[misc]
         entry = self._call(lambda cache: cache.get(stored))
         return None if entry is None or entry.stale else entry
 
-    def _put(self, stored: str, data: str | bytes, ttl: float, if_absent: bool = False) -> bool:
+    def _put(self, key: object, stored: str, value: object, ttl: float, if_absent: bool = False) -> bool:
+        data = _encode(value)
         try:
             return self._call(lambda cache: cache.set(stored, data, ttl=ttl, tags=_TAGS, if_absent=if_absent))
         except HoldfastError as error:
             if error.status != 413:
+                raise
+            if _SESSION_KEY.fullmatch(str(key)):
+                error.add_note("The session is too large. Store less in it, or use the session engine cached_db.")
                 raise
             # Raising would fail a page that is merely too large to cache.
             log.warning("cannot cache a value of %d bytes in %s: %s", len(data), self.target.name, error)
