@@ -31,7 +31,7 @@ def misbehave(how: str) -> object:
         sys.exit("\ud800" * 2_000_000)
     if how == "crash":
         os.kill(os.getpid(), signal.SIGKILL)
-    return {"large": "x" * 1_100_000, "nan": float("nan"), "opaque": object()}[how]
+    return {"large": "x" * 1_100_000, "nan": float("nan"), "opaque": object(), "keys": {1: "a", "1": "b"}}[how]
 
 
 @declare(takes_context=True)  # type: ignore[untyped-decorator]

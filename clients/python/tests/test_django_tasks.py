@@ -21,7 +21,7 @@ from django.test import override_settings
 from django.utils import timezone
 from support import TIMEOUT, counts, eventually
 
-from holdfast_client import Holdfast
+from holdfast_client import Holdfast, HoldfastError
 
 tasks = pytest.importorskip("django.tasks")
 os.environ["DJANGO_SETTINGS_MODULE"] = "django_site"
@@ -95,14 +95,14 @@ def test_results_are_recorded(site: Site) -> None:
     tasks.signals.task_enqueued.disconnect(receiver)
     assert enqueued == [jobs.echo.get_result(plain.id).status] == ["READY"]
     other = asyncio.run(jobs.echo_later.using(queue_name="other").aenqueue("x"))
-    failing = {how: jobs.misbehave.enqueue(how) for how in ("exit", "large", "nan", "opaque")}
+    expected = {"exit": SystemExit, "large": HoldfastError, "nan": ValueError, "opaque": TypeError, "keys": ValueError}
+    failing = {how: jobs.misbehave.enqueue(how) for how in expected}
     worker = site.start_worker("--concurrency", "2")
 
     assert (finished(plain).return_value, plain.attempts) == ({"a": [1, "2"]}, 1)
     assert plain.enqueued_at <= plain.started_at == plain.last_attempted_at <= plain.finished_at
     assert finished(other).return_value == asyncio.run(jobs.echo_later.aget_result(other.id)).return_value == "x"
-    errors = {how: finished(result).errors[0].exception_class.__name__ for how, result in failing.items()}
-    assert errors == {"exit": "SystemExit", "large": "HoldfastError", "nan": "ValueError", "opaque": "TypeError"}
+    assert {how: finished(result).errors[0].exception_class for how, result in failing.items()} == expected
     assert {(result.status, result.attempts) for result in failing.values()} == {("FAILED", 1)}
     await_line(worker.stdout, f"RUNNING {plain.id}")
     await_line(worker.stdout, f"SUCCESSFUL {plain.id}")
@@ -229,6 +229,13 @@ def test_messages_are_checked_against_their_records(site: Site) -> None:
 def test_wrong_option_fails_the_system_check(options: object, remedy: str) -> None:
     with with_options(options), pytest.raises(CommandError, match=remedy):
         call_command("check")
+
+
+def test_options_are_checked_before_any_task_is_imported() -> None:
+    variables = {"TASK_OPTIONS": '{"URL": "x"}', "PYTHONPATH": f"{TESTS}:{TESTS.parent / 'src'}"}
+    command = [sys.executable, "-m", "django", "check"]
+    check = subprocess.run(command, env=os.environ | variables, capture_output=True, text=True, check=False)
+    assert (check.returncode, "holdfast.E003" in check.stderr) == (1, True)
 
 
 @pytest.mark.parametrize("arguments", ["--queue=typo", "--backend=typo", "--concurrency=0", "--shutdown-timeout=-1"])

@@ -14,7 +14,7 @@ from django.utils.json import normalize_json
 from .. import HoldfastError, Message, RetryLaterError, UnprocessableError
 from .._errors import OUTAGES
 from .._runtime import log
-from .._values import as_json
+from .._values import encode
 from ._records import Record, now
 from .tasks import HoldfastBackend
 
@@ -109,5 +109,5 @@ def _call(task: Task, record: Record) -> object:
     result = record.result(task)
     context = [TaskContext(task_result=result)] if task.takes_context else []
     value = normalize_json(task.call(*context, *result.args, **result.kwargs))
-    as_json(value)  # a value such as NaN must fail the task, and not the writing of its record
+    encode([value])  # a value such as NaN must fail the task, and not the writing of its record
     return value

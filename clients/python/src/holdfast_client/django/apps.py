@@ -1,5 +1,7 @@
 from collections.abc import Iterator
+from importlib import import_module
 
+import django
 from django.apps import AppConfig
 from django.conf import settings
 from django.core import checks
@@ -17,6 +19,8 @@ class HoldfastConfig(AppConfig):  # type: ignore[misc]
 
     def ready(self) -> None:
         checks.register(check_caches, checks.Tags.caches)
+        if django.VERSION >= (6,):
+            import_module("django.tasks")  # only its import registers the check of the task backends
 
 
 def check_caches(**kwargs: object) -> Iterator[checks.CheckMessage]:
