@@ -128,6 +128,34 @@ class CachedEntitiesTest {
     }
 
     @Test
+    void twoWayCollectionDoesNotAffectOtherListsOfEntities() {
+        database = Association.SET.createDatabase(FetchType.LAZY, true);
+        cached("parents", parent(1).andThen(List::of));
+        try (var other = Association.MAP.createDatabase(FetchType.LAZY, false)) {
+            other.inSession(session -> cache.put(keyPrefix, List.of(session.find(Parent.class, 1L))));
+        }
+        assertThat(cache.get(keyPrefix)).isNotNull();
+    }
+
+    @Test
+    void collectionMappedByAPlainColumnIsNotTwoWay() {
+        database = Association.openDatabase(
+                new Configuration().addAnnotatedClass(Invoice.class).addAnnotatedClass(Invoice.Line.class));
+        database.inTransaction(session -> {
+            session.createNativeMutationQuery("insert into Invoice (id) values 1, 2")
+                    .executeUpdate();
+            session.createNativeMutationQuery(
+                            "insert into Line (id, invoiceId, replaced_id) values (2, 2, null), (1, 1, 2)")
+                    .executeUpdate();
+        });
+        cached("1", session -> session.find(Invoice.class, 1L));
+        assertThat(warnings.messages()).singleElement().asString().contains("is not loaded");
+
+        assertThat(cached("2", session -> session.find(Invoice.class, 2L)).lines)
+                .hasSize(1);
+    }
+
+    @Test
     void optionalLazyToOneStopsTheLoadsOnlyForItsKey() {
         database = Association.MAP.createDatabase(FetchType.LAZY, false);
         var withProxy = parent(1).andThen(parent -> {

@@ -40,8 +40,8 @@ final class CacheEntryFormat {
     private final boolean cacheNullValues;
     private final Set<String> warnings = ConcurrentHashMap.newKeySet();
 
-    /** The keys and classes whose lazy collections are no longer loaded, because a value was refused after a load. */
-    private final Set<Object> refused = ConcurrentHashMap.newKeySet();
+    /** The keys and roles whose lazy collections are no longer loaded, because a value was refused after a load. */
+    private final Set<String> refused = ConcurrentHashMap.newKeySet();
 
     CacheEntryFormat(String cacheName, CacheCodec codec, boolean cacheNullValues) {
         this.cacheName = cacheName;
@@ -55,7 +55,7 @@ final class CacheEntryFormat {
         if (value == null || value instanceof NullValue) {
             return cacheNullValues ? new Content(MEDIA_TYPE, header) : null;
         }
-        var hibernate = new HibernateValues(!refused.contains(value.getClass()) && !refused.contains(key.slot()));
+        var hibernate = new HibernateValues(role -> !refused.contains(role) && !refused.contains(key.slot()));
         try {
             var payload =
                     codec instanceof DefaultCacheCodec builtIn ? builtIn.encode(value, hibernate) : codec.encode(value);
@@ -74,8 +74,9 @@ final class CacheEntryFormat {
                 if (refused.size() >= MAX_REFUSED) {
                     refused.clear();
                 }
+                refused.add(key.slot());
                 // Only a two-way mapping says anything about the values of other keys.
-                refused.add(hibernate.hasLoadedTwoWay() ? value.getClass() : key.slot());
+                refused.addAll(hibernate.loadedTwoWayRoles());
             }
             warnOnce("cannot store a value of type " + value.getClass().getTypeName(), key, e);
             return null;

@@ -44,7 +44,7 @@ final class DefaultCacheCodec implements CacheCodec {
 
     @Override
     public byte[] encode(Object value) {
-        return encode(value, new HibernateValues(true));
+        return encode(value, new HibernateValues(role -> true));
     }
 
     byte[] encode(Object value, HibernateValues hibernate) {

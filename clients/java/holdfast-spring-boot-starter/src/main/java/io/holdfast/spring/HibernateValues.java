@@ -2,6 +2,7 @@ package io.holdfast.spring;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -10,13 +11,17 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.hibernate.Hibernate;
 import org.hibernate.LazyInitializationException;
 import org.hibernate.collection.spi.AbstractPersistentCollection;
 import org.hibernate.collection.spi.PersistentCollection;
+import org.hibernate.metamodel.mapping.BasicValuedModelPart;
+import org.hibernate.metamodel.mapping.ModelPartContainer;
 import org.hibernate.proxy.HibernateProxy;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
 
 /** Replaces Hibernate's collections and proxies in one cached value. It also works if Hibernate is absent. */
 final class HibernateValues {
@@ -27,12 +32,12 @@ final class HibernateValues {
     /** A persistent collection in a field that does not need its comparator, which may be impossible to cache. */
     record Unsorted(Object collection) {}
 
-    private final boolean mayLoad;
+    private final Predicate<String> mayLoad;
+    private final Set<String> loadedTwoWayRoles = new HashSet<>();
     private boolean hasLoaded;
-    private boolean hasLoadedTwoWay;
 
-    /** @param mayLoad whether lazy collections are loaded; proxies never are */
-    HibernateValues(boolean mayLoad) {
+    /** @param mayLoad whether a lazy collection with a role, such as {@code Owner.pets}, is loaded; proxies never are */
+    HibernateValues(Predicate<String> mayLoad) {
         this.mayLoad = mayLoad;
     }
 
@@ -44,8 +49,8 @@ final class HibernateValues {
         return hasLoaded;
     }
 
-    boolean hasLoadedTwoWay() {
-        return hasLoadedTwoWay;
+    Set<String> loadedTwoWayRoles() {
+        return loadedTwoWayRoles;
     }
 
     /** Returns the entity of a proxy, a JDK copy of a persistent collection, or else the value itself. */
@@ -61,11 +66,14 @@ final class HibernateValues {
     }
 
     private Object copy(Object value, boolean keepsComparator) {
-        if (mayLoad && !Hibernate.isInitialized(value) && Loader.tryLoad(value)) {
+        var role = ((PersistentCollection<?>) value).getRole();
+        if (!Hibernate.isInitialized(value) && role != null && mayLoad.test(role) && Loader.tryLoad(value)) {
             hasLoaded = true;
-            hasLoadedTwoWay |= isTwoWay(value);
+            if (isTwoWay(value)) {
+                loadedTwoWayRoles.add(role);
+            }
         }
-        requireLoaded(value, ((PersistentCollection<?>) value).getRole());
+        requireLoaded(value, role);
         if (value instanceof Map<?, ?> map) {
             return keepsComparator && map instanceof SortedMap<?, ?> sorted
                     ? new TreeMap<>(sorted)
@@ -79,13 +87,17 @@ final class HibernateValues {
         return new ArrayList<>((Collection<?>) value);
     }
 
-    /** Returns whether the collection has {@code mappedBy}, so that its elements refer to its owner. */
+    /** Returns whether the elements refer to the collection's owner: its {@code mappedBy} names an association. */
     private static boolean isTwoWay(Object value) {
         if (!(value instanceof AbstractPersistentCollection<?> collection) || collection.getSession() == null) {
             return false;
         }
         var mappings = collection.getSession().getFactory().getMappingMetamodel();
-        return mappings.getCollectionDescriptor(collection.getRole()).isInverse();
+        var persister = mappings.getCollectionDescriptor(collection.getRole());
+        var mappedBy = persister.getMappedByProperty();
+        return StringUtils.hasText(mappedBy)
+                && persister.getAttributeMapping().getElementDescriptor() instanceof ModelPartContainer element
+                && !(element.findByPath(mappedBy) instanceof BasicValuedModelPart);
     }
 
     private static void requireLoaded(Object association, @Nullable String name) {
