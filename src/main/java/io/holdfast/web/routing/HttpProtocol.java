@@ -5,15 +5,17 @@ import java.io.IOException;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.apache.coyote.Processor;
+import org.apache.coyote.UpgradeProtocol;
 import org.apache.coyote.http11.Http11NioProtocol;
 import org.apache.coyote.http11.Http11Processor;
+import org.apache.coyote.http2.Http2Protocol;
 import org.apache.tomcat.util.net.AbstractEndpoint.Handler.SocketState;
 import org.apache.tomcat.util.net.SocketEvent;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 
 /**
- * Tomcat's HTTP/1.1 protocol with the {@link HttpEndpoint}, {@link DisconnectDetection}, and a fast path
- * for the next request on a connection.
+ * Tomcat's HTTP/1.1 protocol with the {@link HttpEndpoint}, {@link DisconnectDetection}, our settings for HTTP/2, and a
+ * fast path for the next request on a connection.
  *
  * <p>After each response, Tomcat hands the connection to its poller, which hands the next request to a new thread. On
  * a saturated node, the thread yields instead. By the time it is rescheduled, a busy client has sent its next request.
@@ -28,6 +30,9 @@ public final class HttpProtocol extends Http11NioProtocol {
      */
     static final int TURNS_MAX = 16;
 
+    /** One more than the credit for a request's headers, so that a flood of cancelled requests still counts as abuse. */
+    private static final int RESET_OVERHEAD = 21;
+
     private final BooleanSupplier isSaturated;
 
     public HttpProtocol() {
@@ -37,6 +42,19 @@ public final class HttpProtocol extends Http11NioProtocol {
     HttpProtocol(BooleanSupplier isSaturated) {
         super(new HttpEndpoint());
         this.isSaturated = isSaturated;
+    }
+
+    @Override
+    public void addUpgradeProtocol(UpgradeProtocol protocol) {
+        if (protocol instanceof Http2Protocol http2) {
+            // By default, only 20 of 100 streams run: requests that wait for a lock would block its release.
+            http2.setMaxConcurrentStreamExecution((int) http2.getMaxConcurrentStreams());
+            // Tomcat closes a connection whose resets outweigh its requests. By default, four cancelled polls do.
+            http2.setOverheadResetFactor(RESET_OVERHEAD);
+            // Tomcat never releases a connection whose first ping fails. Its pings only measure the round trip.
+            http2.setInitiatePingDisabled(true);
+        }
+        super.addUpgradeProtocol(protocol);
     }
 
     @Override

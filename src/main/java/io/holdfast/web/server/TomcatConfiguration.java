@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import org.apache.catalina.Context;
 import org.apache.catalina.connector.Connector;
 import org.apache.catalina.core.StandardHost;
-import org.apache.coyote.http2.Http2Protocol;
 import org.apache.tomcat.util.buf.EncodedSolidusHandling;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
@@ -20,9 +19,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 @Configuration(proxyBeanMethods = false)
 class TomcatConfiguration {
-
-    /** One more than the credit for a request's headers, so that a flood of cancelled requests still counts as abuse. */
-    private static final int RESET_OVERHEAD = 21;
 
     /** Runs last, because Spring Boot adds valves of its own. */
     private record ProblemReports(String node, JsonMapper mapper, RequestOutcomes outcomes)
@@ -37,28 +33,13 @@ class TomcatConfiguration {
                     .toList());
             factory.addEngineValves(CompletionValve.last(outcomes));
             factory.addContextCustomizers(this::report);
-            factory.addConnectorCustomizers(ProblemReports::passSlashes, ProblemReports::allowLongPolls);
+            factory.addConnectorCustomizers(ProblemReports::passSlashes);
         }
 
         /** Keeps encoded slashes and backslashes encoded: they are part of a name. */
         private static void passSlashes(Connector connector) {
             connector.setEncodedSolidusHandling(EncodedSolidusHandling.PASS_THROUGH.getValue());
             connector.setEncodedReverseSolidusHandling(EncodedSolidusHandling.PASS_THROUGH.getValue());
-        }
-
-        /**
-         * Handles all streams of an HTTP/2 connection at once. By default only 20 of 100 are: requests that wait for a lock
-         * would block the one that releases it.
-         */
-        private static void allowLongPolls(Connector connector) {
-            for (var protocol : connector.findUpgradeProtocols()) {
-                if (protocol instanceof Http2Protocol http2) {
-                    http2.setMaxConcurrentStreamExecution((int) http2.getMaxConcurrentStreams());
-                    // Tomcat closes a connection whose resets outweigh its requests. By default, four cancelled polls
-                    // do.
-                    http2.setOverheadResetFactor(RESET_OVERHEAD);
-                }
-            }
         }
 
         private void report(Context context) {

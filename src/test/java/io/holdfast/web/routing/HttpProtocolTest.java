@@ -40,6 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 120, unit = TimeUnit.SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class HttpProtocolTest {
 
+    private static final String HTTP2_EMPTY_SETTINGS = "\0\0\0\4\0\0\0\0\0";
+
     private final Tomcat tomcat = new Tomcat();
     private final AtomicInteger tasksStarted = new AtomicInteger();
     private final AtomicInteger tasksRunning = new AtomicInteger();
@@ -183,6 +185,22 @@ class HttpProtocolTest {
         servlet.closed.complete(null);
 
         assertThat(servlet.address.join()).isEqualTo("127.0.0.1");
+    }
+
+    @Test
+    void http2ConnectionThatIsResetDuringItsPrefaceIsReleased() throws Exception {
+        start(() -> false);
+        for (int i = 0; i < 50; i++) {
+            try (var client = new Client()) {
+                client.send("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
+                assertThat(client.in.read()).as("the server's settings").isNotNegative();
+                client.send(HTTP2_EMPTY_SETTINGS);
+                client.socket.setSoLinger(true, 0);
+            }
+        }
+
+        // Tomcat counts the connection that it is about to accept.
+        Eventually.until(() -> protocol.getConnectionCount() == 1);
     }
 
     private void start(BooleanSupplier isSaturated) throws LifecycleException {
