@@ -112,6 +112,18 @@ class CacheSettingsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void refusalSuggestsJpaEntitiesUntilThatIsSet(boolean isSet) {
+        try (var refusals = new Warnings("HoldfastCache")) {
+            var runner =
+                    isSet ? application.withPropertyValues("holdfast.client.cache.jpa-entities=true") : application;
+            runner.run(context ->
+                    context.getBean(CacheManager.class).getCache("refused").put(1, new Object()));
+            assertThat(refusals.messages()).singleElement().matches(text -> text.contains("jpa-entities") != isSet);
+        }
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"CacheManagerCustomizer", "JCacheManagerCustomizer"})
     void customizerThatDoesNotRunGetsOneWarning(String type) {
         withMock(bootClass(type)).run(context -> assertThat(context).hasNotFailed());

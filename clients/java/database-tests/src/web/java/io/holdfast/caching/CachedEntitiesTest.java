@@ -24,7 +24,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cache.Cache;
 
 /** Tests which entities are cached, with the Hibernate versions of Spring Boot 4 and 3.5. */
@@ -52,10 +51,9 @@ class CachedEntitiesTest {
     @AutoClose
     private SessionFactory database;
 
-    private final HoldfastCacheManager manager = HoldfastCacheManager.builder(holdfast)
-            .packages(List.of("io.holdfast.caching"))
-            .build();
-    private final Cache cache = manager.getCache("entities");
+    private final HoldfastCacheManager manager = builder().jpaEntities(true).build();
+    private final HoldfastCacheManager defaultManager = builder().build();
+    private Cache cache = manager.getCache("entities");
     private final String keyPrefix = UUID.randomUUID() + "/";
     private final AtomicInteger runs = new AtomicInteger();
 
@@ -64,6 +62,11 @@ class CachedEntitiesTest {
     @AfterEach
     void stop() {
         manager.destroy();
+        defaultManager.destroy();
+    }
+
+    private HoldfastCacheManager.Builder builder() {
+        return HoldfastCacheManager.builder(holdfast).packages(List.of("io.holdfast.caching"));
     }
 
     static List<Arguments> mappings() {
@@ -97,14 +100,15 @@ class CachedEntitiesTest {
         cached("parent", query);
         assertThat(rowsReadBy(() -> cached("parent", query))).isLessThanOrEqualTo(uncachedRows);
 
-        boolean isUnloadable = loading == Loading.UNLOADED_IN_CLOSED_SESSION
-                || (loading == Loading.UNLOADED_IN_OPEN_SESSION && association == Association.TO_ONE);
-        if (isTwoWay || isUnloadable) {
+        boolean isUnloaded =
+                loading == Loading.UNLOADED_IN_OPEN_SESSION || loading == Loading.UNLOADED_IN_CLOSED_SESSION;
+        if (isTwoWay || isUnloaded) {
             assertThat(runs).hasValue(2);
             assertThat(warnings.messages())
                     .singleElement()
                     .asString()
-                    .contains(isUnloadable ? "is not loaded" : "reference cycle", "cache a record");
+                    .contains(isUnloaded ? "is not loaded" : "reference cycle", "cache a record")
+                    .doesNotContain("jpa-entities");
             var remedied = cached("record", record);
             assertThat(cached("record", record)).isEqualTo(remedied);
             assertThat(runs).hasValue(3);
@@ -115,76 +119,44 @@ class CachedEntitiesTest {
         }
     }
 
-    /** The first child either completes the cycle, or is refused for its size before that. */
-    @ParameterizedTest
-    @ValueSource(ints = {1, 1 << 20})
-    void twoWayCollectionStopsTheLoadsForOtherKeysToo(int nameLength) {
-        database = Association.SET.createDatabase(FetchType.LAZY, true);
-        database.inTransaction(session -> session.createMutationQuery("update Child set name = :name where id <= 3")
-                .setParameter("name", "x".repeat(nameLength))
-                .executeUpdate());
+    @Test
+    void byDefaultAnEntityWithAListStaysManagedAndTheWarningNamesTheSetting() {
+        cache = defaultManager.getCache("entities");
+        database = Association.LIST.createDatabase(FetchType.EAGER, false);
         cached("1", parent(1));
-        assertThat(rowsReadBy(() -> cached("2", parent(2)))).isEqualTo(1);
+        database.inTransaction(session -> {
+            var parent = cache.get(keyPrefix + 1, () -> session.find(Parent.class, 1L));
+            parent.list.forEach(child -> child.name = "changed");
+        });
+        assertThat(Association.LIST.names(database.fromSession(parent(1)))).containsOnly("changed");
+        assertThat(warnings.messages()).singleElement().asString().contains("cache.jpa-entities to true");
     }
 
     @Test
-    void twoWayCollectionDoesNotAffectOtherListsOfEntities() {
-        database = Association.SET.createDatabase(FetchType.LAZY, true);
-        cached("parents", parent(1).andThen(List::of));
-        try (var other = Association.MAP.createDatabase(FetchType.LAZY, false)) {
-            other.inSession(session -> cache.put(keyPrefix, List.of(session.find(Parent.class, 1L))));
-        }
-        assertThat(cache.get(keyPrefix)).isNotNull();
-    }
-
-    @Test
-    void collectionMappedByAPlainColumnIsNotTwoWay() {
+    void byDefaultTheCollectionsOfARefusedEntityAreReadableAfterItsSession() {
+        cache = defaultManager.getCache("entities");
         database = Association.openDatabase(
                 new Configuration().addAnnotatedClass(Invoice.class).addAnnotatedClass(Invoice.Line.class));
         database.inTransaction(session -> {
             session.createNativeMutationQuery("insert into Invoice (id) values 1, 2")
                     .executeUpdate();
-            session.createNativeMutationQuery(
-                            "insert into Line (id, invoiceId, replaced_id) values (2, 2, null), (1, 1, 2)")
+            session.createNativeMutationQuery("insert into Line (id, invoice_id) values (1, 1), (2, 2)")
                     .executeUpdate();
         });
-        cached("1", session -> session.find(Invoice.class, 1L));
-        assertThat(warnings.messages()).singleElement().asString().contains("is not loaded");
-
-        assertThat(cached("2", session -> session.find(Invoice.class, 2L)).lines)
-                .hasSize(1);
+        for (long id : List.of(1L, 1L, 2L)) {
+            var invoice = cached(String.valueOf(id), session -> session.find(Invoice.class, id));
+            assertThat(invoice.lines).hasSize(1);
+            assertThat(invoice.notes).isEmpty();
+        }
+        assertThat(warnings.messages()).singleElement().asString().contains("loaded on every call");
     }
 
     @Test
-    void optionalLazyToOneStopsTheLoadsOnlyForItsKey() {
-        database = Association.MAP.createDatabase(FetchType.LAZY, false);
-        var withProxy = parent(1).andThen(parent -> {
-            parent.one = database.fromSession(session -> session.getReference(Parent.Child.class, 6L));
-            return parent;
-        });
-        cached("1", withProxy);
-        assertThat(rowsReadBy(() -> cached("1", withProxy))).isEqualTo(1);
-
-        assertThat(cached("2", parent(2)).map).hasSize(3);
-        assertThat(cache.get(keyPrefix + 2, Parent.class).map).hasSize(3);
-    }
-
-    @Test
-    void oversizedValueStopsTheLoadsOnlyForItsKey() {
+    void byDefaultALazyOneWaySetIsLoadedAndCached() {
+        cache = defaultManager.getCache("entities");
         database = Association.SET.createDatabase(FetchType.LAZY, false);
-        database.inTransaction(session -> session.find(Parent.Child.class, 1L).name = "x".repeat(1 << 20));
         cached("1", parent(1));
-        assertThat(rowsReadBy(() -> cached("1", parent(1)))).isEqualTo(1);
-        assertThat(warnings.messages()).singleElement().asString().contains("1 MiB");
-        assertIsCachedWithItsChildren(2);
-    }
-
-    @Test
-    void closedSessionDoesNotStopTheLoadsInOpenOnes() {
-        database = Association.SET.createDatabase(FetchType.LAZY, false);
-        cache.put(keyPrefix + 1, database.fromSession(parent(1)));
-        assertThat(cache.get(keyPrefix + 1)).isNull();
-        assertIsCachedWithItsChildren(1);
+        assertThat(cache.get(keyPrefix + 1, Parent.class).set).hasSize(3);
     }
 
     @Test
@@ -201,7 +173,12 @@ class CachedEntitiesTest {
     void comparatorIsNotCachedUnlessTheFieldIsDeclaredAsSorted() {
         database = Association.openDatabase(new Configuration().addAnnotatedClass(Glossary.class));
         database.inTransaction(session -> session.persist(new Glossary()));
-        Function<Session, Glossary> query = session -> session.find(Glossary.class, 0L);
+        Function<Session, Glossary> query = session -> {
+            var glossary = session.find(Glossary.class, 0L);
+            Hibernate.initialize(glossary.terms);
+            Hibernate.initialize(glossary.pages);
+            return glossary;
+        };
         cached("1", query);
         var hit = cached("1", query);
         assertThat(runs).hasValue(1);
@@ -219,11 +196,6 @@ class CachedEntitiesTest {
         assertThat(runs).hasValue(1);
         assertThat(Association.LIST.names(database.fromSession(parent(1))))
                 .containsExactlyInAnyOrder("child 1", "child 3");
-    }
-
-    private void assertIsCachedWithItsChildren(long id) {
-        cached(String.valueOf(id), parent(id));
-        assertThat(cache.get(keyPrefix + id, Parent.class).set).hasSize(3);
     }
 
     private static Function<Session, Parent> parent(long id) {

@@ -1,32 +1,33 @@
 package io.holdfast.caching;
 
+import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Entity;
-import jakarta.persistence.FetchType;
 import jakarta.persistence.Id;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.OneToMany;
+import java.util.List;
 import java.util.Set;
 
-/** An entity whose collection has {@code mappedBy}, although its elements do not refer to it. */
+/** An entity with two lazy collections, of which the first is two-way. */
 @Entity
 public class Invoice {
 
     @Id
     long id;
 
-    @OneToMany(mappedBy = "invoiceId")
+    @OneToMany(mappedBy = "invoice")
     Set<Line> lines;
 
-    /** Can be cached only if it replaces no other line. */
+    @ElementCollection
+    List<String> notes;
+
     @Entity(name = "Line")
     public static class Line {
 
         @Id
         long id;
 
-        Long invoiceId;
-
-        @ManyToOne(fetch = FetchType.LAZY)
-        Line replaced;
+        @ManyToOne
+        Invoice invoice;
     }
 }

@@ -28,7 +28,15 @@ import org.springframework.util.ReflectionUtils;
  */
 final class ApplicationValueTypes {
 
-    private static final ClassValue<ValueType> TYPES = new ClassValue<>() {
+    /** Copies Hibernate's collections like those of any library, which loads the lazy ones. */
+    static final ApplicationValueTypes GENERAL = new ApplicationValueTypes(false);
+
+    /** Copies Hibernate's collections with {@link HibernateValues}. */
+    static final ApplicationValueTypes JPA = new ApplicationValueTypes(true);
+
+    private final boolean isForJpa;
+
+    private final ClassValue<ValueType> types = new ClassValue<>() {
         @Override
         protected ValueType computeValue(Class<?> type) {
             if (type.isArray()) {
@@ -41,11 +49,13 @@ final class ApplicationValueTypes {
         }
     };
 
-    private ApplicationValueTypes() {}
+    private ApplicationValueTypes(boolean isForJpa) {
+        this.isForJpa = isForJpa;
+    }
 
     /** @throws IllegalArgumentException if instances of the class cannot be restored from their fields */
-    static ValueType of(Class<?> type) {
-        return TYPES.get(type);
+    ValueType of(Class<?> type) {
+        return types.get(type);
     }
 
     private static ValueType arrayType(Class<?> type) {
@@ -67,7 +77,7 @@ final class ApplicationValueTypes {
                 parts -> Enum.valueOf(type, (String) parts.get(0)));
     }
 
-    private static ValueType recordType(Class<?> type) {
+    private ValueType recordType(Class<?> type) {
         var fields = Stream.of(type.getRecordComponents())
                 .map(component -> ReflectionUtils.findField(type, component.getName()))
                 .toList();
@@ -89,7 +99,7 @@ final class ApplicationValueTypes {
         });
     }
 
-    private static ValueType objectType(Class<?> type) {
+    private ValueType objectType(Class<?> type) {
         var fields = instanceFields(type);
         var constants = identityConstants(type);
         var instantiator = new SpringObjenesis().getInstantiatorOf(type);
@@ -127,7 +137,7 @@ final class ApplicationValueTypes {
     }
 
     /** Returns the instances that a class without an {@code equals} method declares as constants. */
-    private static List<Object> identityConstants(Class<?> type) {
+    private List<Object> identityConstants(Class<?> type) {
         if (overridesEquals(type)) {
             return List.of();
         }
@@ -148,17 +158,17 @@ final class ApplicationValueTypes {
                 .collect(Collectors.joining(", ", type.getName() + "(", ")"));
     }
 
-    private static List<Object> read(List<Field> fields, Object target) {
+    private List<Object> read(List<Field> fields, Object target) {
         return fields.stream()
                 .map(field -> withJdkCollection(field.getType(), ReflectionUtils.getField(field, target)))
                 .toList();
     }
 
     /** Replaces a library's collection with an equal JDK collection if the field is declared as an interface. */
-    private static Object withJdkCollection(Class<?> declared, Object value) {
+    private Object withJdkCollection(Class<?> declared, Object value) {
         boolean isInterface = declared == List.class || declared == Set.class || declared == Map.class;
-        if (isInterface && HibernateValues.isCollection(value)) {
-            return new HibernateValues.Unsorted(value); // copying would load it
+        if (isForJpa && isInterface && HibernateValues.isCollection(value)) {
+            return HibernateValues.copy(value, false);
         }
         if (!isInterface
                 || value == null

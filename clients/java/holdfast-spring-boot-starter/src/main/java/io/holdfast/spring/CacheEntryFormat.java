@@ -30,7 +30,9 @@ final class CacheEntryFormat {
     private static final String MEDIA_TYPE = "application/vnd.holdfast.spring-cache";
     private static final int MAX_BYTES = 1 << 20;
     private static final int MAX_WARNINGS = 100;
-    private static final int MAX_REFUSED = 1_000;
+    private static final String JPA_ADVICE = ". If the value contains JPA entities, set"
+            + " holdfast.client.cache.jpa-entities to true: their loaded one-way associations are then cached, and"
+            + " their lazy collections are no longer loaded on every call";
 
     /** An entry that is a miss for every key. */
     static final Content PLACEHOLDER = new Content(MEDIA_TYPE, new byte[] {'#'});
@@ -39,9 +41,6 @@ final class CacheEntryFormat {
     private final CacheCodec codec;
     private final boolean cacheNullValues;
     private final Set<String> warnings = ConcurrentHashMap.newKeySet();
-
-    /** The keys and roles whose lazy collections are no longer loaded, because a value was refused after a load. */
-    private final Set<String> refused = ConcurrentHashMap.newKeySet();
 
     CacheEntryFormat(String cacheName, CacheCodec codec, boolean cacheNullValues) {
         this.cacheName = cacheName;
@@ -55,10 +54,8 @@ final class CacheEntryFormat {
         if (value == null || value instanceof NullValue) {
             return cacheNullValues ? new Content(MEDIA_TYPE, header) : null;
         }
-        var hibernate = new HibernateValues(role -> !refused.contains(role) && !refused.contains(key.slot()));
         try {
-            var payload =
-                    codec instanceof DefaultCacheCodec builtIn ? builtIn.encode(value, hibernate) : codec.encode(value);
+            var payload = codec.encode(value);
             int size = header.length + 1 + payload.length;
             checkSize(size);
             verify(value, codec.decode(payload));
@@ -70,15 +67,8 @@ final class CacheEntryFormat {
                             .put(payload)
                             .array());
         } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
-            if (hibernate.hasLoaded()) {
-                if (refused.size() >= MAX_REFUSED) {
-                    refused.clear();
-                }
-                refused.add(key.slot());
-                // Only a two-way mapping says anything about the values of other keys.
-                refused.addAll(hibernate.loadedTwoWayRoles());
-            }
-            warnOnce("cannot store a value of type " + value.getClass().getTypeName(), key, e);
+            var advice = codec instanceof DefaultCacheCodec builtIn && builtIn.needsJpaSupport() ? JPA_ADVICE : "";
+            warnOnce("cannot store a value of type " + value.getClass().getTypeName(), key, e + advice);
             return null;
         }
     }
@@ -139,8 +129,12 @@ final class CacheEntryFormat {
 
     /** Logs the first occurrence of a problem as a warning, and later ones at debug level. */
     void warnOnce(String problem, CacheKey key, Throwable cause) {
+        warnOnce(problem, key, cause.toString());
+    }
+
+    private void warnOnce(String problem, CacheKey key, String reason) {
         boolean isFirst = warnings.size() < MAX_WARNINGS && warnings.add(problem);
         var event = isFirst ? LOG.atWarn() : LOG.atDebug();
-        event.log("Cache {} {} (key {}): {}", cacheName, problem, key.slot(), cause.toString());
+        event.log("Cache {} {} (key {}): {}", cacheName, problem, key.slot(), reason);
     }
 }

@@ -90,7 +90,7 @@ record CacheKey(String slot, String identity) {
         if (value instanceof Map.Entry<?, ?> entry) {
             return sequence("Entry", parts(Arrays.asList(entry.getKey(), entry.getValue())));
         }
-        var composite = type.isRecord() ? ApplicationValueTypes.of(type) : BuiltInValueTypes.of(value);
+        var composite = type.isRecord() ? ApplicationValueTypes.GENERAL.of(type) : BuiltInValueTypes.of(value);
         if (composite == null) {
             throw new IllegalArgumentException(
                     type.getName() + " is not supported in a cache key; use a record, or select"

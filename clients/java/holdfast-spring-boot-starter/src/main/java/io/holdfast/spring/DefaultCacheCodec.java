@@ -29,12 +29,22 @@ final class DefaultCacheCodec implements CacheCodec {
 
     private final List<String> allowedPrefixes;
     private final ClassLoader classLoader;
+    private final boolean supportsJpa;
     private final Map<String, ValueType> resolved = new ConcurrentHashMap<>();
 
-    /** @param packages the packages, including subpackages, whose classes may be instantiated */
-    DefaultCacheCodec(Collection<String> packages, ClassLoader classLoader) {
+    /**
+     * @param packages the packages, including subpackages, whose classes may be instantiated
+     * @param supportsJpa see {@link HoldfastCacheManager.Builder#jpaEntities}
+     */
+    DefaultCacheCodec(Collection<String> packages, ClassLoader classLoader, boolean supportsJpa) {
         allowedPrefixes = packages.stream().map(name -> name + ".").toList();
         this.classLoader = classLoader;
+        this.supportsJpa = supportsJpa;
+    }
+
+    /** Returns whether values may contain Hibernate's collections and proxies, although their support is turned off. */
+    boolean needsJpaSupport() {
+        return HibernateValues.IS_PRESENT && !supportsJpa;
     }
 
     @Override
@@ -44,11 +54,7 @@ final class DefaultCacheCodec implements CacheCodec {
 
     @Override
     public byte[] encode(Object value) {
-        return encode(value, new HibernateValues(role -> true));
-    }
-
-    byte[] encode(Object value, HibernateValues hibernate) {
-        var encoder = new Encoder(hibernate);
+        var encoder = new Encoder();
         var tree = encoder.encode(value);
         return UNPAIRED_SURROGATE
                 .matcher(Json.write(Arrays.asList(encoder.indexes.keySet(), tree)))
@@ -58,19 +64,14 @@ final class DefaultCacheCodec implements CacheCodec {
 
     private final class Encoder {
 
-        private final HibernateValues hibernate;
         private final Map<String, Integer> indexes = new LinkedHashMap<>();
         private final Set<Object> path = Collections.newSetFromMap(new IdentityHashMap<>());
 
         /** A lower bound of the encoded size. Shared references are expanded, so a small object graph can be huge. */
         private long size;
 
-        Encoder(HibernateValues hibernate) {
-            this.hibernate = hibernate;
-        }
-
         Object encode(Object original) {
-            var value = hibernate.unwrap(original);
+            var value = supportsJpa ? HibernateValues.unwrap(original) : original;
             size += value instanceof String text ? text.length() + 2 : 2;
             CacheEntryFormat.checkSize(size);
             if (value == null || value instanceof String || value instanceof Boolean || value instanceof Integer) {
@@ -107,7 +108,7 @@ final class DefaultCacheCodec implements CacheCodec {
         if (type.isArray()
                 || (type.isEnum() && name.startsWith("java."))
                 || allowedPrefixes.stream().anyMatch(name::startsWith)) {
-            return ApplicationValueTypes.of(type);
+            return (supportsJpa ? ApplicationValueTypes.JPA : ApplicationValueTypes.GENERAL).of(type);
         }
         var remedy = BuiltInValueTypes.isJdk(type) || name.startsWith("org.hibernate.")
                 ? "use another type"

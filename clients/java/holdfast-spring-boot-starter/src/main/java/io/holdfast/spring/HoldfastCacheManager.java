@@ -73,7 +73,7 @@ public final class HoldfastCacheManager
         onWrite = builder.isTransactionAware == null ? earlyWrite::report : name -> {};
         defaults = builder.defaults;
         options = Map.copyOf(builder.options);
-        defaultCodec = new DefaultCacheCodec(builder.packages, builder.classLoader);
+        defaultCodec = new DefaultCacheCodec(builder.packages, builder.classLoader, builder.supportsJpa);
         executors = new CacheExecutors(builder.classLoader);
         listener = builder.listener;
     }
@@ -146,6 +146,7 @@ public final class HoldfastCacheManager
         private String namePrefix = "";
         private Duration initialTtl = Duration.ofHours(1);
         private Boolean isTransactionAware;
+        private boolean supportsJpa;
         private boolean isDisabled;
         private CacheOptions defaults = CacheOptions.defaults();
         private ClassLoader classLoader = ClassUtils.getDefaultClassLoader();
@@ -190,6 +191,16 @@ public final class HoldfastCacheManager
          */
         public Builder transactionAware(boolean transactionAware) {
             isTransactionAware = transactionAware;
+            return this;
+        }
+
+        /**
+         * Sets whether the default codec caches Hibernate's loaded collections and proxies, and refuses unloaded ones
+         * without loading them. The default is false, because an application may depend on what happens otherwise: an
+         * entity with a list is never cached, so it stays managed, and the lazy collections of an entity are loaded.
+         */
+        public Builder jpaEntities(boolean jpaEntities) {
+            supportsJpa = jpaEntities;
             return this;
         }
 

@@ -14,6 +14,7 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  * @param enabled whether the results of cached methods are stored in the cluster
  * @param ttl the time to live of caches that the application creates; existing caches keep theirs; 0 for no expiry
  * @param packages the packages whose classes may be cached, in addition to those of the application
+ * @param jpaEntities whether Hibernate's loaded collections and proxies are cached, and unloaded ones are never loaded
  * @param transactionAware whether puts and evictions in a transaction are deferred until it has committed; if unset,
  *     they are not, and the first one logs a warning
  * @param defaults the options of all caches
@@ -24,6 +25,7 @@ record HoldfastCacheProperties(
         @DefaultValue("false") boolean enabled,
         @DefaultValue("1h") Duration ttl,
         @DefaultValue List<String> packages,
+        @DefaultValue("false") boolean jpaEntities,
         Boolean transactionAware,
         @DefaultValue Options defaults,
         @DefaultValue Map<String, Options> caches) {
@@ -71,7 +73,7 @@ record HoldfastCacheProperties(
 
     void applyTo(HoldfastCacheManager.Builder builder, BeanFactory beans) {
         var inherited = defaults.override(CacheOptions.defaults(), ".defaults", beans);
-        builder.initialTtl(ttl).packages(packages).defaults(inherited);
+        builder.initialTtl(ttl).packages(packages).jpaEntities(jpaEntities).defaults(inherited);
         if (transactionAware != null) {
             builder.transactionAware(transactionAware);
         }

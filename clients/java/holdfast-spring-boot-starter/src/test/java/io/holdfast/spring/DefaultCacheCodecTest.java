@@ -51,7 +51,7 @@ class DefaultCacheCodecTest {
     private static final List<String> PACKAGES = List.of("io.holdfast.spring");
     private static final ClassLoader LOADER = DefaultCacheCodecTest.class.getClassLoader();
 
-    private final DefaultCacheCodec codec = new DefaultCacheCodec(PACKAGES, LOADER);
+    private final DefaultCacheCodec codec = new DefaultCacheCodec(PACKAGES, LOADER, false);
 
     @SuppressWarnings("unchecked")
     private <T> T copy(T value) {
@@ -142,7 +142,7 @@ class DefaultCacheCodecTest {
 
     @Test
     void instantiatesOnlyAllowedClasses() {
-        var restricted = new DefaultCacheCodec(List.of("io.holdfast.spr"), LOADER);
+        var restricted = new DefaultCacheCodec(List.of("io.holdfast.spr"), LOADER, false);
         for (var value : List.of(ANN, new Person[] {ANN}, Map.of(ANN, 1), GeneratedValues.Status.OPEN)) {
             assertThatThrownBy(() -> restricted.decode(codec.encode(value)))
                     .hasMessageContaining("holdfast.client.cache.packages");
