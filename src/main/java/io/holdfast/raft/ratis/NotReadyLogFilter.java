@@ -13,8 +13,8 @@ import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Drops the error that Ratis logs when a leader sends entries to a node that is still starting. That is normal and is
- * retried, but Ratis logs it as an error, and the alert for logged errors would fire. Also drops its warning about
+ * Drops the error that Ratis logs when a leader sends entries to a replica that is starting or closed. The leader retries,
+ * and a closed replica is detected elsewhere, but the alert for logged errors would fire. Also drops its warning about
  * a request from the leader of an earlier term, which any leadership transfer can cause.
  *
  * <p>Spring creates it by its name and runs it before any bean exists, so that the counter of log events, a filter as
