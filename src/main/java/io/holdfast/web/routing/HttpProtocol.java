@@ -2,6 +2,7 @@ package io.holdfast.web.routing;
 
 import io.holdfast.concurrent.Saturation;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.apache.coyote.Processor;
@@ -33,6 +34,12 @@ public final class HttpProtocol extends Http11NioProtocol {
     /** One more than the credit for a request's headers, so that a flood of cancelled requests still counts as abuse. */
     private static final int RESET_OVERHEAD = 21;
 
+    /**
+     * How long an HTTP/2 connection accepts requests after it has announced a shutdown. A later one ends the connection with
+     * all of its requests. By default, Tomcat allows one round trip, which it cannot measure without pings.
+     */
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
+
     private final BooleanSupplier isSaturated;
 
     public HttpProtocol() {
@@ -51,8 +58,9 @@ public final class HttpProtocol extends Http11NioProtocol {
             http2.setMaxConcurrentStreamExecution((int) http2.getMaxConcurrentStreams());
             // Tomcat closes a connection whose resets outweigh its requests. By default, four cancelled polls do.
             http2.setOverheadResetFactor(RESET_OVERHEAD);
-            // Tomcat never releases a connection whose first ping fails. Its pings only measure the round trip.
+            // Tomcat never releases a connection whose first ping fails.
             http2.setInitiatePingDisabled(true);
+            http2.setDrainTimeout(DRAIN_TIMEOUT.toNanos());
         }
         super.addUpgradeProtocol(protocol);
     }

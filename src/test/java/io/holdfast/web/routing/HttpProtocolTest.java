@@ -1,5 +1,6 @@
 package io.holdfast.web.routing;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 120, unit = TimeUnit.SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class HttpProtocolTest {
 
+    private static final String HTTP2_PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
     private static final String HTTP2_EMPTY_SETTINGS = "\0\0\0\4\0\0\0\0\0";
 
     private final Tomcat tomcat = new Tomcat();
@@ -192,7 +194,7 @@ class HttpProtocolTest {
         start(() -> false);
         for (int i = 0; i < 50; i++) {
             try (var client = new Client()) {
-                client.send("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
+                client.send(HTTP2_PREFACE);
                 assertThat(client.in.read()).as("the server's settings").isNotNegative();
                 client.send(HTTP2_EMPTY_SETTINGS);
                 client.socket.setSoLinger(true, 0);
@@ -201,6 +203,23 @@ class HttpProtocolTest {
 
         // Tomcat counts the connection that it is about to accept.
         Eventually.until(() -> protocol.getConnectionCount() == 1);
+    }
+
+    /** Tomcat would refuse the request, take its body for a protocol error, and cut off all others on the connection. */
+    @Test
+    void http2RequestThatCrossesTheAnnouncementOfAShutdownIsServed() throws Exception {
+        start(() -> false);
+        try (var client = new Client()) {
+            client.send(HTTP2_PREFACE + HTTP2_EMPTY_SETTINGS + http2Request(1, "before"));
+            assertThat(client.in.lines().anyMatch(line -> line.endsWith("before")))
+                    .isTrue();
+
+            protocol.pause();
+            client.send(http2Request(3, "crossing"));
+
+            assertThat(client.in.lines().anyMatch(line -> line.endsWith("crossing")))
+                    .isTrue();
+        }
     }
 
     private void start(BooleanSupplier isSaturated) throws LifecycleException {
@@ -231,6 +250,12 @@ class HttpProtocolTest {
 
     private static String request(String body) {
         return "POST / HTTP/1.1\r\nHost: n1\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
+    }
+
+    /** Returns the HEADERS and DATA frames of {@code POST http://n1/}. */
+    private static String http2Request(int stream, String body) {
+        var headers = "\0\0\7\1\4\0\0\0%c\203\206\204\1\2n1".formatted(stream);
+        return headers + "\0\0%c\0\1\0\0\0%c%s".formatted(body.length(), stream, body);
     }
 
     /** Echoes the request body as one line. */
@@ -279,7 +304,7 @@ class HttpProtocolTest {
         }
 
         private void send(String text) throws IOException {
-            socket.getOutputStream().write(text.getBytes(US_ASCII));
+            socket.getOutputStream().write(text.getBytes(ISO_8859_1));
         }
 
         private void expect(String body) throws IOException {
