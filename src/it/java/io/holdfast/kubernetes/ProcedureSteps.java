@@ -10,9 +10,10 @@ abstract class ProcedureSteps extends OnKubernetes {
     static final String AWAIT_STOP =
             "until [ -z \"$(kubectl get -n holdfast pods -l app.kubernetes.io/name=holdfast -o name)\" ]; do sleep 2; done";
 
-    /** Runs the sections from "A larger volume" to "Fewer nodes" under traffic, and leaves four nodes. */
+    /** Runs the sections from "Restart or upgrade" to "Fewer nodes" under traffic, and leaves four nodes. */
     void operate(ClientPod client, Procedure resize, Procedure scaleUp, Procedure scaleDown) {
         client.underTraffic(() -> {
+            shell.run(Procedure.RESTART);
             var pods = untouchedPods();
             shell.run(resize);
             shell.run(Procedure.REPLACE_VOLUME);
@@ -20,7 +21,6 @@ abstract class ProcedureSteps extends OnKubernetes {
                     .isEqualTo("20Gi");
             shell.run(scaleUp);
             assertThat(untouchedPods()).isEqualTo(pods);
-            shell.run(Procedure.RESTART);
             shell.run(Procedure.REMOVE_NODE);
             shell.run(scaleDown);
         });
