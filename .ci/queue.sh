@@ -1,7 +1,9 @@
 # shellcheck shell=bash
 # Runs the jobs of .ci/jobs from one queue, and records what each costs. Sourced by .ci/run.
 
-SLOTS=3
+SLOTS=7
+# Two jobs of this width never fit together.
+WIDE=4
 JOB_SECONDS=2400
 BACKGROUND_SECONDS=5400
 BACKGROUND_NICENESS=10
@@ -66,7 +68,7 @@ is_lock_free() { # lock
 is_wide_job_running() {
   local job
   for job in "${!session[@]}"; do
-    [ "${WIDTH[$job]}" -le 1 ] || return 0
+    [ "${WIDTH[$job]}" -lt "$WIDE" ] || return 0
   done
   return 1
 }
@@ -78,8 +80,8 @@ start_ready_jobs() {
     is_lock_free "${LOCK[$job]}" || continue
     if [ "${WIDTH[$job]}" -le "$free_slots" ]; then
       start_job "$job"
-    elif [ "${WIDTH[$job]}" -gt 1 ] && ! is_wide_job_running; then
-      # This job keeps the free slot; otherwise narrow jobs would always overtake it.
+    elif [ "${WIDTH[$job]}" -ge "$WIDE" ] && ! is_wide_job_running; then
+      # This job keeps the free slots; otherwise narrow jobs would always overtake it.
       return
     fi
   done

@@ -95,11 +95,13 @@ class CiScriptTest {
 
     @Test
     void narrowJobsOverlapOnSeparatePortsAndWideJobsDoNot() throws IOException {
+        var awaitOtherPorts = "touch port-$1; until [ $(ls port-* | wc -l) -ge 4 ]; do sleep 0.1; done";
         for (var job : List.of("a", "b", "c")) {
-            define(job, "unit 1 -", "touch port-$1; until [ $(ls port-* | wc -l) = 3 ]; do sleep 0.1; done");
+            define(job, "unit 2 -", awaitOtherPorts);
         }
+        define("waiting", "unit 1 -", awaitOtherPorts);
         for (var job : List.of("d", "e")) {
-            define(job, "unit 2 -", "mkdir busy && sleep 0.5 && rmdir busy");
+            define(job, "unit 4 -", "mkdir busy && sleep 0.5 && rmdir busy");
         }
 
         assertThat(run(".ci/run unit").output()).contains("e: passed").endsWith("\n2 passed, 0 failed, 1 skipped\n");
@@ -109,7 +111,7 @@ class CiScriptTest {
     void backgroundJobTakesNoSlotAndHasALowerPriority() throws IOException {
         var awaitAll = "; until [ $(ls niceness-* | wc -l) = 4 ]; do sleep 0.1; done";
         for (var job : List.of("a", "b", "c")) {
-            define(job, "unit 1 -", "nice >niceness-" + job + awaitAll);
+            define(job, job.equals("c") ? "unit 3 -" : "unit 2 -", "nice >niceness-" + job + awaitAll);
         }
         define("d", "unit 0 -", "nice >niceness-d" + awaitAll);
 
