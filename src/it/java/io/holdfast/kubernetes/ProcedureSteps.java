@@ -3,6 +3,7 @@ package io.holdfast.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The steps that the tests with the overlays and with Helm share. */
 abstract class ProcedureSteps extends OnKubernetes {
@@ -10,17 +11,21 @@ abstract class ProcedureSteps extends OnKubernetes {
     static final String AWAIT_STOP =
             "until [ -z \"$(kubectl get -n holdfast pods -l app.kubernetes.io/name=holdfast -o name)\" ]; do sleep 2; done";
 
-    /** Runs the sections from "Restart or upgrade" to "Fewer nodes" under traffic, and leaves four nodes. */
+    /** Runs the sections from "A larger volume" to "Fewer nodes" under traffic, and leaves four nodes. */
     void operate(ClientPod client, Procedure resize, Procedure scaleUp, Procedure scaleDown) {
         client.underTraffic(() -> {
-            shell.run(Procedure.RESTART);
-            var pods = untouchedPods();
+            var installed = podIds(0, 1, 2);
             shell.run(resize);
+            assertThat(podIds(0, 1, 2)).isEqualTo(installed);
+            shell.run(Procedure.RESTART);
+            assertThat(podIds(0, 1, 2)).doesNotContainAnyElementsOf(installed);
+
+            var restarted = podIds(0, 2);
             shell.run(Procedure.REPLACE_VOLUME);
             assertThat(get("pvc/data-holdfast-1", "{.spec.resources.requests.storage}"))
                     .isEqualTo("20Gi");
             shell.run(scaleUp);
-            assertThat(untouchedPods()).isEqualTo(pods);
+            assertThat(podIds(0, 2)).isEqualTo(restarted);
             shell.run(Procedure.REMOVE_NODE);
             shell.run(scaleDown);
         });
@@ -28,9 +33,11 @@ abstract class ProcedureSteps extends OnKubernetes {
         assertThat(nodes(client, "standing")).filteredOn("VOTER"::equals).hasSize(4);
     }
 
-    /** Identifies the founders that keep their volumes. The result changes if one is replaced. */
-    private String untouchedPods() {
-        return get("pod/holdfast-0 pod/holdfast-2", "{.items[*].metadata.uid}");
+    /** Returns the ids of the pods with these ordinals. A pod gets a new id when it is replaced. */
+    private List<String> podIds(int... ordinals) {
+        return IntStream.of(ordinals)
+                .mapToObj(ordinal -> get("pod/holdfast-" + ordinal, "{.metadata.uid}"))
+                .toList();
     }
 
     void secure(ClientPod client, Procedure procedure) {
