@@ -44,6 +44,9 @@ final class StateChangeLog {
     }
 
     private void noteRole(RaftGroupView now) {
+        if (now.role() == RaftRole.STARTING) {
+            return; // a closed replica of a data group has this role too, even while the node stops
+        }
         if (role == RaftRole.CANDIDATE && now.role() == RaftRole.FOLLOWER && now.leader() == null) {
             return; // without a majority, a node alternates between these roles
         }
