@@ -129,7 +129,10 @@ class CachedEntitiesTest {
             parent.list.forEach(child -> child.name = "changed");
         });
         assertThat(Association.LIST.names(database.fromSession(parent(1)))).containsOnly("changed");
-        assertThat(warnings.messages()).singleElement().asString().contains("cache.jpa-entities to true");
+        assertThat(warnings.messages())
+                .singleElement()
+                .asString()
+                .contains("cache.jpa-entities to true", "a hit is detached");
     }
 
     @Test

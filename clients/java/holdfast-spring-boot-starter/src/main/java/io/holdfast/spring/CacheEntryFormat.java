@@ -32,7 +32,8 @@ final class CacheEntryFormat {
     private static final int MAX_WARNINGS = 100;
     private static final String JPA_ADVICE = ". If the value contains JPA entities, set"
             + " holdfast.client.cache.jpa-entities to true: their loaded one-way associations are then cached, and"
-            + " their lazy collections are no longer loaded on every call";
+            + " their lazy collections are no longer loaded on every call. First check all cached methods as described"
+            + " under \"JPA entities\" in the manual, because a hit is detached, so unsaved changes to it are lost";
 
     /** An entry that is a miss for every key. */
     static final Content PLACEHOLDER = new Content(MEDIA_TYPE, new byte[] {'#'});

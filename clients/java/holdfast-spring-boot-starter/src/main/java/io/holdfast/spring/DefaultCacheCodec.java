@@ -1,6 +1,7 @@
 package io.holdfast.spring;
 
 import io.holdfast.client.Json;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -80,7 +81,7 @@ final class DefaultCacheCodec implements CacheCodec {
             if (!path.add(value) || path.size() > MAX_DEPTH) {
                 throw new IllegalArgumentException(
                         value.getClass().getName() + " is part of a reference cycle or is nested" + " more than "
-                                + MAX_DEPTH + " levels deep; cache a record or another flat copy");
+                                + MAX_DEPTH + " levels deep; cache a record that holds a flat copy of the data");
             }
             var type = typeOf(value);
             var node = new ArrayList<>();
@@ -109,6 +110,9 @@ final class DefaultCacheCodec implements CacheCodec {
                 || (type.isEnum() && name.startsWith("java."))
                 || allowedPrefixes.stream().anyMatch(name::startsWith)) {
             return (supportsJpa ? ApplicationValueTypes.JPA : ApplicationValueTypes.GENERAL).of(type);
+        }
+        if (Proxy.isProxyClass(type)) {
+            throw new IllegalArgumentException(name + " is a proxy, such as an interface projection; cache a record");
         }
         var remedy = BuiltInValueTypes.isJdk(type) || name.startsWith("org.hibernate.")
                 ? "use another type"

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.holdfast.spring.GeneratedValues.Box;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
@@ -138,6 +139,13 @@ class DefaultCacheCodecTest {
     void rejectsClassWhoseFieldsHaveChanged(String formerFields) {
         var former = encode(new Team(List.of())).replace("java.util.List<java.lang.String> names", formerFields);
         assertThatThrownBy(() -> decode(former)).hasMessageContaining("have changed");
+    }
+
+    /** Spring Data returns such proxies for interface projections. Allowing their package would not help. */
+    @Test
+    void proxyIsRefusedWithTheAdviceToCacheARecord() {
+        var proxy = Proxy.newProxyInstance(LOADER, new Class<?>[] {Runnable.class}, (self, method, arguments) -> null);
+        assertThatThrownBy(() -> codec.encode(proxy)).hasMessageContaining("cache a record");
     }
 
     @Test
