@@ -19,6 +19,7 @@ class OverlayProceduresIT extends ProcedureSteps {
         var client = new ClientPod(shell);
 
         operate(client, Procedure.RESIZE, Procedure.SCALE_UP, Procedure.SCALE_DOWN);
+        checkThatNoApplyStopsANode();
         removeFourthNode(client);
         secure(client, Procedure.SECURE);
         monitor();
@@ -32,11 +33,19 @@ class OverlayProceduresIT extends ProcedureSteps {
                 .contains("servicemonitor");
     }
 
+    /** The manifest has followed the scaling, and a resize refuses one that has not. */
+    private void checkThatNoApplyStopsANode() throws IOException {
+        shell.run("kubectl diff -k k8s/overlays/three");
+        edit("k8s/base/statefulset.yaml", "replicas: 4", "replicas: 3");
+        assertThat(shell.refusal(Procedure.RESIZE.text())).contains("replicas: 3");
+        assertThat(get("statefulset/holdfast", "{.spec.replicas}")).isEqualTo("4");
+    }
+
     /** The page says to proceed one node at a time, down to three. */
     private void removeFourthNode(ClientPod client) {
         shell.run((Procedure.REMOVE_NODE.text() + Procedure.SCALE_DOWN.text())
                 .replace("holdfast-4", "holdfast-3")
-                .replace("replicas=4", "replicas=3"));
+                .replaceAll("(?<=replicas=|replicas: )4", "3"));
         assertThat(nodes(client, "standing")).filteredOn("VOTER"::equals).hasSize(3);
     }
 
