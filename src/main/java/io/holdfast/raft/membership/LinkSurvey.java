@@ -164,7 +164,7 @@ public final class LinkSurvey implements LeaderLinks {
             LOG.info("links=OPEN was=BLOCKED");
         } else {
             LOG.warn(
-                    "links=BLOCKED between running nodes: {}; allow these connections to the peer port",
+                    "links=BLOCKED between running nodes: {}; if this lasts more than a minute, allow these connections to the peer port",
                     blocked.stream().map(Link::toString).sorted().toList());
         }
     }
