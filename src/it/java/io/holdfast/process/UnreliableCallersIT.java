@@ -214,6 +214,10 @@ class UnreliableCallersIT {
                 new Call("GET", "/caches/backed/entries/" + name, "", "Prefer", "wait=" + seconds));
     }
 
+    private static Call login(String token) {
+        return new Call("GET", "/me", "", "Authorization", "Bearer " + token);
+    }
+
     private static List<Call> downloads() {
         return List.of(
                 new Call("GET", "/caches/plain/entries/large", ""),
@@ -240,8 +244,10 @@ class UnreliableCallersIT {
             steps.put("abandon requests that need Redis or the issuer", () -> {
                 callers.abandonAtOnce(MISS.to(victim));
                 for (var token : invalidTokens) {
-                    callers.abandonAtOnce(new Call("GET", "/me", "", "Authorization", "Bearer " + token).to(victim));
+                    callers.abandonAtOnce(login(token).to(victim));
                 }
+                callers.abandonOnCall(MISS.to(victim), UnreliableCallersIT::redisLookups);
+                callers.abandonOnCall(login(invalidTokens.getLast()).to(victim), ISSUER::requests);
                 return true; // Redis and the issuer count their calls
             });
             repeatConcurrently(steps);

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 import javax.net.ssl.SSLSocket;
 
 /** Sends requests to one node over TLS, and abandons or damages them. */
@@ -50,6 +51,19 @@ public final class UnreliableCallers implements AutoCloseable {
     /** Cancels the request within a few milliseconds, while the node may be calling another service for it. */
     public void abandonAtOnce(HttpRequest request) throws InterruptedException {
         abandon(request, Duration.ofMillis(random.nextInt(1, 50)));
+    }
+
+    /**
+     * Cancels the request as soon as it has increased the counter of another service. Unlike {@link #abandonAtOnce}, this
+     * reaches that service however long the TLS handshake takes.
+     */
+    public void abandonOnCall(HttpRequest request, LongSupplier calls) throws InterruptedException {
+        long before = calls.getAsLong();
+        var response = client.sendAsync(copyOf(request).timeout(TIMEOUT).build(), BodyHandlers.discarding());
+        while (!response.isDone() && calls.getAsLong() == before) {
+            Thread.sleep(1);
+        }
+        response.cancel(true);
     }
 
     /** Declares a longer body than it sends, and returns whether the request has failed. */
