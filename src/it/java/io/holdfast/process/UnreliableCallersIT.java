@@ -66,6 +66,8 @@ class UnreliableCallersIT {
     /** A longer stall of the machine can make a node slow, or cause an election. */
     private static final Duration STALL_MAX = Duration.ofSeconds(1);
 
+    private static final int LONG_WAIT_SECONDS = 45;
+
     private static final String API = "/api/v1";
     private static final String ADMIN_KEY = "hf_00000000000000aa_" + "A".repeat(43);
     private static final Call UPLOAD = new Call("PUT", "/caches/plain/entries/UNIQUE", "{}");
@@ -190,6 +192,46 @@ class UnreliableCallersIT {
                 assertThat(leaderships()).isEqualTo(before);
             });
         }
+    }
+
+    /** Otherwise a client that cancels its polls would reach the limit of its principal. */
+    @ParameterizedTest
+    @EnumSource
+    void abandonedRequestsEndLongBeforeTheirTimeout(HttpClient.Version version) throws Exception {
+        var follower = cluster.namesWithout(leaderships().getFirst().node()).getFirst();
+        var wait = "wait=" + LONG_WAIT_SECONDS + "s";
+        var sessionPoll = new Call("GET", "/sessions/" + session + "/events?types=lock.lost&" + wait, "");
+        var cachePoll = new Call("GET", "/caches/plain/events?" + wait, "");
+        var calls = Stream.of(polls("busy", LONG_WAIT_SECONDS), List.of(sessionPoll, cachePoll))
+                .flatMap(List::stream)
+                .toList();
+
+        try (var callers = new UnreliableCallers(cluster.url(follower), access, version);
+                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var abandoned = calls.stream()
+                    .map(call -> threads.submit(() -> callers.abandon(call.to(follower), INTERVAL)))
+                    .toList();
+            int waited = 0;
+            for (var result : abandoned) {
+                waited += result.get() ? 1 : 0;
+            }
+            // The first miss gets a lease at once, and the campaign can end the watch of the election.
+            assertThat(waited).isGreaterThanOrEqualTo(calls.size() - 2);
+
+            Eventually.until(
+                    Duration.ofSeconds(LONG_WAIT_SECONDS / 2),
+                    "no request to be in progress",
+                    UnreliableCallersIT::requestsInProgress,
+                    count -> count == 0);
+        }
+    }
+
+    /** Omits the requests for the metric. */
+    private static int requestsInProgress() {
+        return cluster.names().stream()
+                .map(node -> succeed(_ -> api.get(node, "/actuator/metrics/holdfast.http.requests.under.way")))
+                .mapToInt(metric -> metric.requiredAt("/measurements/0/value").asInt() - 1)
+                .sum();
     }
 
     /** One request of each kind that can wait. Those for the resources named {@code busy} do. */

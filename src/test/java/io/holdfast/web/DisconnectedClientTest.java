@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.web.Http.Answer;
 import io.holdfast.web.routing.LoadLimit;
+import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
@@ -94,6 +96,54 @@ class DisconnectedClientTest {
         giveBack(thing, path, held);
 
         assertIsPassedOn(thing, path);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void acquisitionEndsWhenItsClientDisconnects(Awaited thing) throws Exception {
+        var path = thing.path.formatted(name);
+        http.post(path + thing.ask, asks(thing, "alice", session(), "0s"));
+
+        assertEndsWithItsClient("POST", path + thing.ask + "?poll=45s", asks(thing, "worker", session(), "5m"));
+        assertEndsWithItsClient(
+                "POST",
+                path + thing.ask + "?poll=45s",
+                "{\"%s\":\"worker\",\"ttl\":\"1h\",\"wait\":\"5m\"}".formatted(thing.who));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void ticketPollEndsWhenItsClientDisconnects(Awaited thing) throws Exception {
+        var path = thing.path.formatted(name);
+        http.post(path + thing.ask, asks(thing, "alice", session(), "0s"));
+        var waiting = http.post(path + thing.ask + "?poll=0s", asks(thing, "worker", session(), "5m"));
+
+        assertEndsWithItsClient("GET", thing.ticket(path, waiting) + "?wait=45s", "");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/elections/NAME", "/groups/NAME"})
+    void watchEndsWhenItsClientDisconnects(String resource) throws Exception {
+        var path = "/api/v1" + resource.replace("NAME", name);
+
+        assertEndsWithItsClient(
+                "GET", path + "?wait=45s&after=" + http.get(path).string("version"), "");
+    }
+
+    @Test
+    void eventPollEndsWhenItsClientDisconnects() throws Exception {
+        assertEndsWithItsClient("GET", "/api/v1/events?wait=45s&prefix=" + name, "");
+        assertEndsWithItsClient("GET", "/api/v1/sessions/" + session() + "/events?wait=45s", "");
+    }
+
+    private void assertEndsWithItsClient(String method, String path, String json) throws Exception {
+        until(() -> loadLimit.requests() == 0);
+        try (var client = new RawClient(port)) {
+            client.send(method, path, json);
+            until(() -> loadLimit.requests() == 1);
+        }
+
+        until(Duration.ofSeconds(10), "the end of " + path, loadLimit::requests, requests -> requests == 0);
     }
 
     /** The session of the disconnected client stays alive. */

@@ -11,6 +11,7 @@ import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
 import io.holdfast.web.event.EventReader.EventView;
 import io.holdfast.web.event.EventReader.EventsView;
+import io.holdfast.web.routing.LongPoll;
 import io.holdfast.web.routing.PollTimeout;
 import io.holdfast.web.routing.StreamRelay;
 import io.micrometer.core.instrument.Gauge;
@@ -92,10 +93,14 @@ public final class EventStreams implements UsageSource {
         }
         var timeout = PollTimeout.parse("wait", wait);
         var cursor = cursors.after(since);
-        var events = cursor.next(max, timeout);
+        var events = next(cursor, max, timeout);
         return ResponseEntity.ok()
                 .contentType(MediaType.APPLICATION_JSON)
                 .body(new EventsView(events, cursor.last(), cursor.nowMillis()));
+    }
+
+    private static List<EventView> next(EventCursor cursor, int max, Duration timeout) {
+        return LongPoll.await(timeout, step -> cursor.next(max, step), List::isEmpty);
     }
 
     /**
@@ -176,7 +181,7 @@ public final class EventStreams implements UsageSource {
                 return;
             }
             try {
-                events = eventCursor.next(EVENTS_AT_ONCE, HEARTBEAT);
+                events = next(eventCursor, EVENTS_AT_ONCE, HEARTBEAT);
             } catch (ProblemException _) {
                 return; // the client fell too far behind; when it reconnects, it is notified of the gap
             }

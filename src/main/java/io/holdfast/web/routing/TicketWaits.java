@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 public final class TicketWaits {
 
     private static final int KEEPALIVES_PER_TTL = 3;
-    private static final long PROBE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /**
      * How to read a ticket, and the topic whose events announce a change of it.
@@ -89,24 +88,8 @@ public final class TicketWaits {
     /** Waits on the node that just created the ticket; returns null if the client disconnects. */
     public <M extends Machine<?>, P extends AwaitedTicket> @Nullable P stayWhileConnected(
             TicketQuery<M, P> ticketQuery, Duration timeout) {
-        return TicketWaits.<@Nullable P>traced(ticketQuery, () -> awaitWhileConnected(ticketQuery, timeout));
-    }
-
-    private <M extends Machine<?>, P extends AwaitedTicket> @Nullable P awaitWhileConnected(
-            TicketQuery<M, P> ticketQuery, Duration timeout) {
-        var requestOrigin = RequestOrigin.current();
-        long end = System.nanoTime() + timeout.toNanos();
-        while (true) {
-            long next = System.nanoTime() + PROBE_NANOS;
-            var seen = await(ticketQuery, Duration.ofNanos(Math.max(0, Math.min(next, end) - System.nanoTime())));
-            if (!requestOrigin.isConnected()) {
-                return null;
-            }
-            // An early return without a result means that the node is stopping.
-            if (!seen.isWaiting() || next >= end || System.nanoTime() < next) {
-                return seen;
-            }
-        }
+        var seen = traced(ticketQuery, () -> await(ticketQuery, timeout));
+        return RequestOrigin.current().isConnected() ? seen : null;
     }
 
     <M extends Machine<?>, P extends AwaitedTicket> P readLocal(TicketQuery<M, P> ticketQuery) {
@@ -120,8 +103,15 @@ public final class TicketWaits {
     }
 
     private <M extends Machine<?>, P extends AwaitedTicket> P await(TicketQuery<M, P> ticketQuery, Duration timeout) {
-        return coordinationGroup.await(
-                ticketQuery.primitive(), ticketQuery.query(), seen -> !seen.isWaiting(), ticketQuery.topic(), timeout);
+        return LongPoll.await(
+                timeout,
+                step -> coordinationGroup.await(
+                        ticketQuery.primitive(),
+                        ticketQuery.query(),
+                        seen -> !seen.isWaiting(),
+                        ticketQuery.topic(),
+                        step),
+                AwaitedTicket::isWaiting);
     }
 
     private <M extends Machine<?>, P extends AwaitedTicket> P await(
@@ -132,7 +122,7 @@ public final class TicketWaits {
         while (true) {
             long next = System.nanoTime() + pause;
             var seen = await(ticketQuery, Duration.ofNanos(Math.max(0, Math.min(next, end) - System.nanoTime())));
-            // An early return without a result means that the node is stopping.
+            // An early return without a result means that the client has disconnected, or that the node is stopping.
             if (!seen.isWaiting() || next >= end || System.nanoTime() < next || !requestOrigin.isConnected()) {
                 return seen;
             }
@@ -140,7 +130,7 @@ public final class TicketWaits {
         }
     }
 
-    private static <T extends @Nullable Object> T traced(TicketQuery<?, ?> ticketQuery, Supplier<T> wait) {
+    private static <T> T traced(TicketQuery<?, ?> ticketQuery, Supplier<T> wait) {
         return RequestTrace.current().span(ticketQuery.primitive().name() + " wait", CoordinationGroup.GROUP, wait);
     }
 
