@@ -19,6 +19,8 @@ abstract class ProcedureSteps extends OnKubernetes {
             assertThat(podIds(0, 1, 2)).isEqualTo(installed);
             shell.run(Procedure.RESTART);
             assertThat(podIds(0, 1, 2)).doesNotContainAnyElementsOf(installed);
+            // This pod was restarted first, and has seen the others return with new addresses.
+            assertThat(shell.run("kubectl logs -n holdfast holdfast-2")).doesNotContainPattern("WARN.*links=BLOCKED");
 
             var restarted = podIds(0, 2);
             shell.run(Procedure.REPLACE_VOLUME);

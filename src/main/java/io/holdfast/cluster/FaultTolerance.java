@@ -88,11 +88,12 @@ public record FaultTolerance(
         for (var from : view.nodes()) {
             for (var to : view.nodes()) {
                 if (from.blocked().contains(to.member().node())) {
-                    warnings.add("%s cannot connect to %s at %s, although both are running; allow these connections"
-                            .formatted(
-                                    from.member().node(),
-                                    to.member().node(),
-                                    to.member().address()));
+                    warnings.add(
+                            "%s cannot connect to %s at %s, although both are running; if this lasts more than a minute, allow these connections"
+                                    .formatted(
+                                            from.member().node(),
+                                            to.member().node(),
+                                            to.member().address()));
                 }
             }
         }

@@ -22,8 +22,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Collects the {@link LinkReport}s of all running nodes, and keeps this node's {@link Reachability} up to date. The same
@@ -37,8 +35,6 @@ public final class LinkSurvey implements LeaderLinks {
      */
     private static final long REPORT_MILLIS_MAX = 3_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger("io.holdfast.story");
-
     /** @param madeMillis when the report was made, on this node's monotonic clock */
     private record Received(LinkReport report, long madeMillis) {}
 
@@ -47,6 +43,7 @@ public final class LinkSurvey implements LeaderLinks {
     private final Supplier<List<LocalGroup>> groups;
     private final BooleanSupplier declinesLeadership;
     private final Map<String, Received> received = new ConcurrentHashMap<>();
+    private final BlockedLinkLog log = new BlockedLinkLog();
 
     private volatile Reachability reachability = Reachability.UNRESTRICTED;
     private volatile Map<String, String> obstacles = Map.of();
@@ -137,12 +134,9 @@ public final class LinkSurvey implements LeaderLinks {
         var reports = reports(nowMillis);
         // Reports expire after a round, so that newer ones can arrive first if this process has been paused.
         received.values().removeIf(one -> nowMillis - one.madeMillis() > REPORT_MILLIS_MAX);
-        var before = reachability.current().blocked();
         reachability = reachability.next(reports).withImpaired(impaired);
         var matrix = reachability.current();
-        if (!matrix.blocked().equals(before)) {
-            logChange(matrix.blocked());
-        }
+        log.update(matrix, nowMillis);
         var leaders =
                 matrix.workingLeaders(reports.stream().collect(Collectors.toMap(LinkReport::node, LinkReport::led)));
         var lost = new TreeMap<String, String>();
@@ -157,16 +151,6 @@ public final class LinkSurvey implements LeaderLinks {
         var link = matrix.reaches(self(), leader) ? new Link(leader, self()) : new Link(self(), leader);
         return "%s leads %s, but %s cannot connect to %s; use another node"
                 .formatted(leader, group, link.from(), link.to());
-    }
-
-    private static void logChange(Set<Link> blocked) {
-        if (blocked.isEmpty()) {
-            LOG.info("links=OPEN was=BLOCKED");
-        } else {
-            LOG.warn(
-                    "links=BLOCKED between running nodes: {}; if this lasts more than a minute, allow these connections to the peer port",
-                    blocked.stream().map(Link::toString).sorted().toList());
-        }
     }
 
     Reachability reachability() {
