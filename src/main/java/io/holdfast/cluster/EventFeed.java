@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -178,11 +179,11 @@ public final class EventFeed implements UsageSource {
         waiting++;
         try {
             while (!closed && last.compareTo(since) <= 0) {
-                long left = (end - System.nanoTime()) / 1_000_000;
+                long left = end - System.nanoTime();
                 if (left <= 0) {
                     return;
                 }
-                wait(left);
+                TimeUnit.NANOSECONDS.timedWait(this, left);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

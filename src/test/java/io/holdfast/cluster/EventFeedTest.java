@@ -95,9 +95,16 @@ class EventFeedTest {
         assertThat(feed.after(EventId.START, 1)).hasSize(1);
     }
 
+    /** A caller that waits again for the remaining time would spin if this returned early. */
     @Test
     void waitingEndsAtTheTimeout() {
-        feed.await(feed.last(), Duration.ofMillis(1));
+        var timeout = Duration.ofMillis(20).minusNanos(1_000);
+
+        for (int i = 0; i < 10; i++) {
+            long start = System.nanoTime();
+            feed.await(feed.last(), timeout);
+            assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(timeout);
+        }
 
         assertThat(feed.last()).isEqualTo(EventId.START);
     }
