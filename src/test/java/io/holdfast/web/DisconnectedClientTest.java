@@ -6,12 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.web.Http.Answer;
 import io.holdfast.web.routing.LoadLimit;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
@@ -98,52 +99,45 @@ class DisconnectedClientTest {
         assertIsPassedOn(thing, path);
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void acquisitionEndsWhenItsClientDisconnects(Awaited thing) throws Exception {
-        var path = thing.path.formatted(name);
-        http.post(path + thing.ask, asks(thing, "alice", session(), "0s"));
-
-        assertEndsWithItsClient("POST", path + thing.ask + "?poll=45s", asks(thing, "worker", session(), "5m"));
-        assertEndsWithItsClient(
-                "POST",
-                path + thing.ask + "?poll=45s",
-                "{\"%s\":\"worker\",\"ttl\":\"1h\",\"wait\":\"5m\"}".formatted(thing.who));
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void ticketPollEndsWhenItsClientDisconnects(Awaited thing) throws Exception {
-        var path = thing.path.formatted(name);
-        http.post(path + thing.ask, asks(thing, "alice", session(), "0s"));
-        var waiting = http.post(path + thing.ask + "?poll=0s", asks(thing, "worker", session(), "5m"));
-
-        assertEndsWithItsClient("GET", thing.ticket(path, waiting) + "?wait=45s", "");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"/elections/NAME", "/groups/NAME"})
-    void watchEndsWhenItsClientDisconnects(String resource) throws Exception {
-        var path = "/api/v1" + resource.replace("NAME", name);
-
-        assertEndsWithItsClient(
-                "GET", path + "?wait=45s&after=" + http.get(path).string("version"), "");
-    }
-
     @Test
-    void eventPollEndsWhenItsClientDisconnects() throws Exception {
-        assertEndsWithItsClient("GET", "/api/v1/events?wait=45s&prefix=" + name, "");
-        assertEndsWithItsClient("GET", "/api/v1/sessions/" + session() + "/events?wait=45s", "");
-    }
-
-    private void assertEndsWithItsClient(String method, String path, String json) throws Exception {
-        until(() -> loadLimit.requests() == 0);
-        try (var client = new RawClient(port)) {
-            client.send(method, path, json);
-            until(() -> loadLimit.requests() == 1);
+    void everyLongPollEndsSoonAfterItsClientDisconnects() throws Exception {
+        var polls = longPolls();
+        var clients = new ArrayList<RawClient>();
+        try {
+            for (var poll : polls) {
+                clients.add(new RawClient(port));
+                clients.getLast().send(poll.json().isEmpty() ? "GET" : "POST", poll.path(), poll.json());
+            }
+            until(() -> loadLimit.requests() == polls.size());
+        } finally {
+            for (var client : clients) {
+                client.close();
+            }
         }
 
-        until(Duration.ofSeconds(10), "the end of " + path, loadLimit::requests, requests -> requests == 0);
+        until(Duration.ofSeconds(20), "the polls to end", loadLimit::requests, requests -> requests == 0);
+    }
+
+    private record Poll(String path, String json) {}
+
+    /** Each would be held for 45 s. */
+    private List<Poll> longPolls() {
+        var polls = new ArrayList<Poll>();
+        for (var thing : Awaited.values()) {
+            var path = thing.path.formatted(name);
+            http.post(path + thing.ask, asks(thing, "alice", session(), "0s"));
+            var waiting = http.post(path + thing.ask + "?poll=0s", asks(thing, "bob", session(), "5m"));
+            var withoutSession = "{\"%s\":\"dave\",\"ttl\":\"1h\",\"wait\":\"5m\"}".formatted(thing.who);
+            polls.add(new Poll(thing.ticket(path, waiting) + "?wait=45s", ""));
+            polls.add(new Poll(path + thing.ask + "?poll=45s", asks(thing, "carol", session(), "5m")));
+            polls.add(new Poll(path + thing.ask + "?poll=45s", withoutSession));
+        }
+        for (var path : List.of("/api/v1/elections/quiet-" + name, "/api/v1/groups/" + name)) {
+            polls.add(new Poll(path + "?wait=45s&after=" + http.get(path).string("version"), ""));
+        }
+        polls.add(new Poll("/api/v1/events?wait=45s&prefix=quiet-" + name, ""));
+        polls.add(new Poll("/api/v1/sessions/" + session() + "/events?wait=45s", ""));
+        return polls;
     }
 
     /** The session of the disconnected client stays alive. */

@@ -93,14 +93,10 @@ public final class EventStreams implements UsageSource {
         }
         var timeout = PollTimeout.parse("wait", wait);
         var cursor = cursors.after(since);
-        var events = next(cursor, max, timeout);
+        var events = LongPoll.await(timeout, step -> cursor.next(max, step), List::isEmpty);
         return ResponseEntity.ok()
                 .contentType(MediaType.APPLICATION_JSON)
                 .body(new EventsView(events, cursor.last(), cursor.nowMillis()));
-    }
-
-    private static List<EventView> next(EventCursor cursor, int max, Duration timeout) {
-        return LongPoll.await(timeout, step -> cursor.next(max, step), List::isEmpty);
     }
 
     /**
@@ -181,7 +177,7 @@ public final class EventStreams implements UsageSource {
                 return;
             }
             try {
-                events = next(eventCursor, EVENTS_AT_ONCE, HEARTBEAT);
+                events = eventCursor.next(EVENTS_AT_ONCE, HEARTBEAT);
             } catch (ProblemException _) {
                 return; // the client fell too far behind; when it reconnects, it is notified of the gap
             }

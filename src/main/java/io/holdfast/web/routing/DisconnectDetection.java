@@ -60,6 +60,11 @@ public final class DisconnectDetection {
         if (request.getAttribute(CONDITION) instanceof BooleanSupplier condition && !condition.getAsBoolean()) {
             return false;
         }
+        return isConnectionOpen(request);
+    }
+
+    /** Like {@link #isClientThere}, but ignores the condition of {@link #disconnectUnless}. */
+    static boolean isConnectionOpen(HttpServletRequest request) {
         // HTTP/2: Tomcat reads the connection all the time, and sets this attribute on requests that were cancelled.
         if (request.getAttribute(RequestDispatcher.ERROR_EXCEPTION) != null) {
             return false;

@@ -36,6 +36,11 @@ final class RequestOrigin {
         return request == null || DisconnectDetection.isClientThere(request);
     }
 
+    /** Unlike {@link #isConnected}, this does not verify the credentials again, which can be expensive. */
+    boolean isConnectionOpen() {
+        return request == null || DisconnectDetection.isConnectionOpen(request);
+    }
+
     /** Leaves the claim to the forwarding node if that node claims grants itself; returns false if not. */
     boolean leaveClaim(String ticketPath) {
         if (request == null

@@ -14,7 +14,6 @@ import io.holdfast.web.Caller;
 import io.holdfast.web.RequestTrace;
 import io.holdfast.web.SessionOwners;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class TicketWaits {
 
     private static final int KEEPALIVES_PER_TTL = 3;
+    private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
 
     /**
      * How to read a ticket, and the topic whose events announce a change of it.
@@ -88,8 +88,15 @@ public final class TicketWaits {
     /** Waits on the node that just created the ticket; returns null if the client disconnects. */
     public <M extends Machine<?>, P extends AwaitedTicket> @Nullable P stayWhileConnected(
             TicketQuery<M, P> ticketQuery, Duration timeout) {
-        var seen = traced(ticketQuery, () -> await(ticketQuery, timeout));
-        return RequestOrigin.current().isConnected() ? seen : null;
+        var requestOrigin = RequestOrigin.current();
+        var last = traced(
+                ticketQuery,
+                () -> LongPoll.inSteps(
+                        timeout,
+                        PROBE_INTERVAL,
+                        step -> await(ticketQuery, step),
+                        seen -> seen.isWaiting() && requestOrigin.isConnected()));
+        return requestOrigin.isConnected() ? last : null;
     }
 
     <M extends Machine<?>, P extends AwaitedTicket> P readLocal(TicketQuery<M, P> ticketQuery) {
@@ -116,18 +123,15 @@ public final class TicketWaits {
 
     private <M extends Machine<?>, P extends AwaitedTicket> P await(
             TicketQuery<M, P> ticketQuery, ImplicitSession implicitSession, Duration timeout) {
-        long end = System.nanoTime() + timeout.toNanos();
-        long pause = TimeUnit.MILLISECONDS.toNanos(implicitSession.ttlMillis() / KEEPALIVES_PER_TTL);
+        var interval = Duration.ofMillis(implicitSession.ttlMillis() / KEEPALIVES_PER_TTL);
         var requestOrigin = RequestOrigin.current();
-        while (true) {
-            long next = System.nanoTime() + pause;
-            var seen = await(ticketQuery, Duration.ofNanos(Math.max(0, Math.min(next, end) - System.nanoTime())));
-            // An early return without a result means that the client has disconnected, or that the node is stopping.
-            if (!seen.isWaiting() || next >= end || System.nanoTime() < next || !requestOrigin.isConnected()) {
-                return seen;
+        return LongPoll.inSteps(timeout, interval, step -> await(ticketQuery, step), seen -> {
+            boolean continues = seen.isWaiting() && requestOrigin.isConnected();
+            if (continues) {
+                keepAlive(seen.session());
             }
-            keepAlive(seen.session());
-        }
+            return continues;
+        });
     }
 
     private static <T> T traced(TicketQuery<?, ?> ticketQuery, Supplier<T> wait) {
