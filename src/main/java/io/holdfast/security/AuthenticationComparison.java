@@ -1,6 +1,7 @@
 package io.holdfast.security;
 
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.MembershipState;
 import io.holdfast.cluster.NodeStatus;
 import io.holdfast.cluster.NodeSurvey;
 import io.holdfast.cluster.SurveyFindings;
@@ -27,6 +28,7 @@ final class AuthenticationComparison {
 
     void compare() {
         var open = SurveyFindings.openNodes(survey.ask(coordinationGroup.view().nodes().stream()
+                .filter(node -> node.standing() != MembershipState.REMOVED)
                 .map(NodeStatus::member)
                 .toList()));
         if (!open.isEmpty() && !open.equals(reported)) {
