@@ -33,17 +33,12 @@ class OverlayProceduresIT extends ProcedureSteps {
                 .contains("servicemonitor");
     }
 
-    /** The manifest has followed the resize and the scaling, and a resize keeps changes that the manifest lacks. */
-    private void checkThatNoApplyStopsANode() {
-        var specification = get("statefulset/holdfast", "{.spec}");
-        assertThat(specification).contains("restartedAt");
-
-        shell.run(Procedure.RESIZE.text().replace("20Gi", "30Gi"));
-        var resized = get("statefulset/holdfast", "{.spec}");
-        assertThat(resized).isEqualTo(specification.replace("20Gi", "30Gi"));
-
-        shell.run("kubectl apply -k k8s/overlays/three");
-        assertThat(get("statefulset/holdfast", "{.spec}")).isEqualTo(resized);
+    /** The manifest has followed the scaling, and a resize refuses one that has not. */
+    private void checkThatNoApplyStopsANode() throws IOException {
+        shell.run("kubectl diff -k k8s/overlays/three");
+        edit("k8s/base/statefulset.yaml", "replicas: 4", "replicas: 3");
+        assertThat(shell.refusal(Procedure.RESIZE.text())).contains("replicas: 3");
+        assertThat(get("statefulset/holdfast", "{.spec.replicas}")).isEqualTo("4");
     }
 
     /** The page says to proceed one node at a time, down to three. */
