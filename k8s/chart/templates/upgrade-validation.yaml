@@ -14,7 +14,6 @@
 {{- $name := include "holdfast.name" . }}
 {{- $replicas := int .Values.replicas }}
 {{- $pods := include "holdfast.runningPods" . | fromJson }}
-{{- $delete := printf "kubectl delete -n %s statefulset/%s" .Release.Namespace $name }}
 
 {{- /* A removed node is not ready. Neither is a member during an outage, so the remaining pods must be ready. */}}
 {{- range $podName, $pod := $pods }}
@@ -43,7 +42,7 @@
 {{- if and (eq .name "tls") (eq .mountPath "/etc/holdfast/tls") }}{{ $wanted = $secure }}{{ end }}
 {{- end }}
 {{- if ne $secure $wanted }}
-{{- fail (printf "secure.enabled cannot change while nodes run, because nodes with and without TLS cannot communicate: set secure.enabled=%t, or first stop all nodes with \"%s --cascade=foreground\", which keeps the data (k8s/README.md, \"Securing a running cluster\")" $secure $delete) }}
+{{- fail (printf "secure.enabled cannot change while nodes run, because nodes with and without TLS cannot communicate: set secure.enabled=%t, or replace all pods together, which keeps the data (k8s/README.md, \"Securing a running cluster\")" $secure) }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -54,7 +53,7 @@
 {{- $size := .spec.resources.requests.storage }}
 {{- $class := .spec.storageClassName | default "" }}
 {{- if or (ne (include "holdfast.bytes" $size) (include "holdfast.bytes" $.Values.storage.size)) (ne $class ($.Values.storage.className | default "")) }}
-{{- fail (printf "the storage of a StatefulSet is immutable: set storage.size=%s and storage.className=%q, or first run \"%s --cascade=orphan\", which keeps the pods running (k8s/README.md, \"A larger volume\")" $size $class $delete) }}
+{{- fail (printf "the storage of a StatefulSet is immutable: set storage.size=%s and storage.className=%q, or recreate the StatefulSet while its pods keep running (k8s/README.md, \"A larger volume\")" $size $class) }}
 {{- end }}
 {{- end }}
 {{- end }}

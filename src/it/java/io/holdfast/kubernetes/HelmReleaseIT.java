@@ -16,7 +16,7 @@ class HelmReleaseIT extends OnKubernetes {
         shell.run(INSTALL + "--set founders=1,replicas=1");
         awaitRollout();
 
-        assertThat(shell.refusal(UPGRADE + "--set storage.size=20Gi")).contains("--cascade=orphan");
+        assertThat(shell.refusal(UPGRADE + "--set storage.size=20Gi")).contains("A larger volume");
 
         shell.run(UPGRADE + "--dry-run=server --set storage.size=5120Mi");
     }
@@ -26,7 +26,7 @@ class HelmReleaseIT extends OnKubernetes {
         shell.run(INSTALL_RELEASED);
         awaitRollout();
         assertThat(shell.refusal(UPGRADE + "--set founders=1,replicas=2")).contains("would stop holdfast-2");
-        assertThat(shell.refusal(UPGRADE + "--set secure.enabled=true")).contains("--cascade=foreground");
+        assertThat(shell.refusal(UPGRADE + "--set secure.enabled=true")).contains("Securing a running cluster");
         var claims = claims();
         addSettingsOfAnOlderChart();
         var settings = get("configmap/holdfast", "{.data}");

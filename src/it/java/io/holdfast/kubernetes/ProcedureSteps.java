@@ -42,9 +42,10 @@ abstract class ProcedureSteps extends OnKubernetes {
                 .toList();
     }
 
-    void secure(ClientPod client, Procedure procedure) {
+    void secure(ClientPod client, Procedure checkDrift, Procedure replacePods) {
         shell.run(Procedure.CREATE_SECRETS);
-        shell.run(procedure);
+        shell.run(checkDrift);
+        shell.run(replacePods);
         client.useTlsAndTheAdminKey();
         client.assertDataIsIntact();
     }
