@@ -23,9 +23,7 @@ public final class ClusterFindings {
 
     private ClusterFindings(ClusterView view) {
         this.view = view;
-        nodes = view.nodes().stream()
-                .filter(node -> node.standing() != MembershipState.REMOVED)
-                .toList();
+        nodes = view.currentNodes();
         groupsWithoutMajority = view.groups().stream()
                 .map(RaftGroupView::group)
                 .filter(this::lacksMajority)

@@ -47,6 +47,13 @@ public record ClusterView(
         return groups.getFirst();
     }
 
+    /** The {@link #nodes} except those that have been removed from the cluster. */
+    public List<NodeStatus> currentNodes() {
+        return nodes.stream()
+                .filter(node -> node.standing() != MembershipState.REMOVED)
+                .toList();
+    }
+
     /** The status of the node that a member of a group runs on; all of it is unknown if the node is not listed. */
     public NodeStatus statusOf(ClusterNode member) {
         return nodes.stream()

@@ -1,7 +1,6 @@
 package io.holdfast.security;
 
 import io.holdfast.cluster.CoordinationGroup;
-import io.holdfast.cluster.MembershipState;
 import io.holdfast.cluster.NodeStatus;
 import io.holdfast.cluster.NodeSurvey;
 import io.holdfast.cluster.SurveyFindings;
@@ -27,8 +26,7 @@ final class AuthenticationComparison {
     }
 
     void compare() {
-        var open = SurveyFindings.openNodes(survey.ask(coordinationGroup.view().nodes().stream()
-                .filter(node -> node.standing() != MembershipState.REMOVED)
+        var open = SurveyFindings.openNodes(survey.ask(coordinationGroup.view().currentNodes().stream()
                 .map(NodeStatus::member)
                 .toList()));
         if (!open.isEmpty() && !open.equals(reported)) {

@@ -2,7 +2,6 @@ package io.holdfast.web;
 
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.FeatureLevel;
-import io.holdfast.cluster.MembershipState;
 import io.holdfast.cluster.NodeChannels;
 import io.holdfast.cluster.NodeMessenger;
 import io.holdfast.cluster.PeerState;
@@ -82,9 +81,9 @@ public final class NodeQueries {
 
         private Answers<A> askAll(String argument, Duration timeout, Predicate<PeerState> isAsked) {
             var pending = new TreeMap<String, CompletableFuture<Optional<A>>>();
-            for (var node : coordinationGroup.view().nodes()) {
+            for (var node : coordinationGroup.view().currentNodes()) {
                 var name = node.member().node();
-                if (node.standing() != MembershipState.REMOVED && !name.equals(coordinationGroup.node())) {
+                if (!name.equals(coordinationGroup.node())) {
                     pending.put(name, isAsked.test(node.state()) ? ask(name, argument, timeout) : none());
                 }
             }

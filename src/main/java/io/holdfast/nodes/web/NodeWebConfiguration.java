@@ -3,7 +3,6 @@ package io.holdfast.nodes.web;
 import static io.holdfast.nodes.NodePrimitive.NODES;
 
 import io.holdfast.cluster.CoordinationGroup;
-import io.holdfast.cluster.MembershipState;
 import io.holdfast.cluster.PeerState;
 import io.holdfast.nodes.NodePrimitive;
 import io.holdfast.web.RequestInput;
@@ -34,8 +33,8 @@ class NodeWebConfiguration {
 
     /** A removed node stays in the registry, but must not be reported as failed forever. */
     private static double count(CoordinationGroup coordinationGroup, PeerState state) {
-        return coordinationGroup.view().nodes().stream()
-                .filter(node -> node.state() == state && node.standing() != MembershipState.REMOVED)
+        return coordinationGroup.view().currentNodes().stream()
+                .filter(node -> node.state() == state)
                 .count();
     }
 }

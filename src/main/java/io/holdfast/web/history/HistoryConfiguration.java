@@ -2,7 +2,6 @@ package io.holdfast.web.history;
 
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.FeatureLevel;
-import io.holdfast.cluster.MembershipState;
 import io.holdfast.cluster.NodeChannels;
 import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.PeerState;
@@ -46,8 +45,8 @@ class HistoryConfiguration {
     }
 
     private static List<String> reachableNodes(CoordinationGroup coordinationGroup) {
-        return coordinationGroup.view().nodes().stream()
-                .filter(node -> node.standing() != MembershipState.REMOVED && node.state() != PeerState.FAILED)
+        return coordinationGroup.view().currentNodes().stream()
+                .filter(node -> node.state() != PeerState.FAILED)
                 .map(node -> node.member().node())
                 .distinct()
                 .toList();
