@@ -48,8 +48,7 @@ metadata:
 {{- $tag := $image.tag | default .Chart.AppVersion }}
 {{- /* A release that runs "latest" keeps it, because its registry may have no other tag. */}}
 {{- if and .Release.IsUpgrade (not $image.tag) }}
-{{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "holdfast.name" .) }}
-{{- range dig "spec" "template" "spec" "containers" list $running }}
+{{- range include "holdfast.runningContainers" . | fromJsonArray }}
 {{- if eq .image (print $image.repository ":latest") }}{{ $tag = "latest" }}{{ end }}
 {{- end }}
 {{- end }}

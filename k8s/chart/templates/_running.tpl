@@ -12,6 +12,14 @@
 {{- toJson $pods }}
 {{- end }}
 
+{{- /* The containers of a node, as JSON. While a resize recreates the StatefulSet, only its pods exist. */}}
+{{- define "holdfast.runningContainers" }}
+{{- $name := include "holdfast.name" . }}
+{{- $template := dig "spec" "template" dict (lookup "apps/v1" "StatefulSet" .Release.Namespace $name) }}
+{{- $pod := $template | default (get (include "holdfast.runningPods" . | fromJson) (print $name "-0")) | default dict }}
+{{- dig "spec" "containers" list $pod | toJson }}
+{{- end }}
+
 {{- /* Takes a pod. Not empty if it is ready and is not being deleted. */}}
 {{- define "holdfast.ready" }}
 {{- range dig "status" "conditions" list . }}
@@ -22,8 +30,7 @@
 {{- /* Not empty if the cluster is known to exist: a node is ready, or was at an earlier upgrade. */}}
 {{- define "holdfast.formed" }}
 {{- range include "holdfast.runningPods" . | fromJson }}{{ include "holdfast.ready" . }}{{ end }}
-{{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "holdfast.name" .) }}
-{{- range dig "spec" "template" "spec" "containers" list $running }}
+{{- range include "holdfast.runningContainers" . | fromJsonArray }}
 {{- if has (dict "name" "HOLDFAST_CLUSTER_FORMED" "value" "true") (.env | default list) }}true{{ end }}
 {{- end }}
 {{- end }}
