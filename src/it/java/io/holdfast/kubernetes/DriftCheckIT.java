@@ -27,6 +27,9 @@ class DriftCheckIT extends OnKubernetes {
         shell.run(APPLY);
         checkThatOnlyARestartIsRefused(Procedure.RESIZE, Procedure.CHECK_DRIFT);
 
+        var settings = get("statefulset/holdfast", "{..configMapRef.name}");
+        shell.run("kubectl patch -n holdfast configmap/" + settings + " -p 'data: {LANG: C}'");
+        assertThat(refusal(Procedure.CHECK_DRIFT)).containsPattern("\n- +LANG: C");
         assertThat(shell.run("cat k8s/base/statefulset.yaml")).contains("storage: 5Gi");
     }
 
@@ -37,6 +40,26 @@ class DriftCheckIT extends OnKubernetes {
         checkRefusals(Procedure.HELM_RESIZE, Procedure.HELM_CHECK_DRIFT);
         shell.run(UPGRADE + "--set settings.TZ=UTC");
         checkThatOnlyARestartIsRefused(Procedure.HELM_RESIZE, Procedure.HELM_CHECK_DRIFT);
+    }
+
+    @Test
+    void helmChecksCompareWhatTheUpgradeWouldApply() throws IOException {
+        shell.run(INSTALL + "--set resources.requests.cpu=9999");
+
+        // The failed upgrade changes the StatefulSet, but --reuse-values ignores its values.
+        shell.refusal(UPGRADE + "--set settings.TZ=UTC --wait --timeout=1s");
+        assertThat(refusal(Procedure.HELM_CHECK_DRIFT)).containsPattern("\n- +- name: TZ");
+        assertThat(refusal(Procedure.HELM_RESIZE)).containsPattern("\n- +- name: TZ");
+
+        // The chart takes this tag from the running nodes, so it survives a resize, but not the deletion of all pods.
+        shell.run(UPGRADE + "--set image.tag=");
+        assertThat(refusal(Procedure.HELM_CHECK_DRIFT)).containsPattern("\n- +image: holdfast:latest");
+        var template = get("statefulset/holdfast", "{.spec.template}");
+        shell.run(withoutWaits(Procedure.HELM_RESIZE));
+        assertThat(get("statefulset/holdfast", "{.spec.template} {..storage}")).isEqualTo(template + " 20Gi");
+
+        edit("k8s/chart/templates/statefulset.yaml", "minReadySeconds: 10", "minReadySeconds: 11");
+        assertThat(refusal(Procedure.HELM_RESIZE)).contains("+  minReadySeconds: 11");
     }
 
     /** Leaves the variable {@code TZ} in the cluster. */
@@ -63,8 +86,12 @@ class DriftCheckIT extends OnKubernetes {
     private String refusal(Procedure procedure) {
         var identity = "{.metadata.uid} {.metadata.generation}";
         var before = get("statefulset/holdfast", identity);
-        var output = shell.refusal(procedure.text());
+        var output = shell.refusal(withoutWaits(procedure));
         assertThat(get("statefulset/holdfast", identity)).isEqualTo(before);
         return output;
+    }
+
+    private static String withoutWaits(Procedure procedure) {
+        return procedure.text().split("&& kubectl wait")[0];
     }
 }
