@@ -14,9 +14,9 @@
 
 {{- /* The containers of a node, as JSON. While a resize recreates the StatefulSet, only its pods exist. */}}
 {{- define "holdfast.runningContainers" }}
-{{- $name := include "holdfast.name" . }}
-{{- $template := dig "spec" "template" dict (lookup "apps/v1" "StatefulSet" .Release.Namespace $name) }}
-{{- $pod := $template | default (get (include "holdfast.runningPods" . | fromJson) (print $name "-0")) | default dict }}
+{{- $template := dig "spec" "template" dict (lookup "apps/v1" "StatefulSet" .Release.Namespace (include "holdfast.name" .)) }}
+{{- $pods := include "holdfast.runningPods" . | fromJson }}
+{{- $pod := $template | default (keys $pods | sortAlpha | first | default "" | get $pods) | default dict }}
 {{- dig "spec" "containers" list $pod | toJson }}
 {{- end }}
 

@@ -7,6 +7,8 @@ data:
     holdfast-0/holdfast-0.holdfast-peers:7080/https://holdfast-0.holdfast-peers:8080,\
     holdfast-1/holdfast-1.holdfast-peers:7080/https://holdfast-1.holdfast-peers:8080,\
     holdfast-2/holdfast-2.holdfast-peers:7080/https://holdfast-2.holdfast-peers:8080"
+  # The two pods after these founders, also in an overlay that had more.
+  HOLDFAST_CLUSTER_DISCOVER: holdfast-3.holdfast-peers:7080,holdfast-4.holdfast-peers:7080
   HOLDFAST_SECURITY_AUTHENTICATION: required
   HOLDFAST_SECURITY_TRUSTED_NETWORK: "false"
   HOLDFAST_SECURITY_CLUSTER_SECRET_FILE: /etc/holdfast/keys/cluster-secret

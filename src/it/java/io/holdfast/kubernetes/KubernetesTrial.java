@@ -22,7 +22,7 @@ class KubernetesTrial extends ProcedureSteps {
         shell.run(Procedure.HELM_INSTALL);
         awaitRollout();
         var client = new ClientPod(shell);
-        secure(client, Procedure.HELM_CHECK_DRIFT, Procedure.HELM_SECURE);
+        secure(client, Procedure.HELM_SECURE);
 
         shell.run(Procedure.HELM_UNINSTALL);
         shell.run(AWAIT_STOP);

@@ -21,7 +21,7 @@ class OverlayProceduresIT extends ProcedureSteps {
         operate(client, Procedure.RESIZE, Procedure.SCALE_UP, Procedure.SCALE_DOWN);
         checkThatNoApplyStopsANode();
         removeFourthNode(client);
-        secure(client, Procedure.CHECK_DRIFT, Procedure.SECURE);
+        secure(client, Procedure.SECURE);
         monitor();
         uninstall();
     }

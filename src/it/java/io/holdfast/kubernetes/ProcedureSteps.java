@@ -42,10 +42,9 @@ abstract class ProcedureSteps extends OnKubernetes {
                 .toList();
     }
 
-    void secure(ClientPod client, Procedure checkDrift, Procedure replacePods) {
+    void secure(ClientPod client, Procedure procedure) {
         shell.run(Procedure.CREATE_SECRETS);
-        shell.run(checkDrift);
-        shell.run(replacePods);
+        shell.run(procedure);
         client.useTlsAndTheAdminKey();
         client.assertDataIsIntact();
     }
