@@ -76,7 +76,8 @@ class SecretsTest {
                         "holdfast.holdfast.svc.cluster.local",
                         "holdfast-0.holdfast-peers",
                         "holdfast-1.holdfast-peers",
-                        "holdfast-2.holdfast-peers");
+                        "holdfast-2.holdfast-peers",
+                        "holdfast-8.holdfast-peers");
     }
 
     private void run(List<String> lines, String end) throws IOException {
