@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Lane;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +26,7 @@ class DriftCheckIT extends OnKubernetes {
         atEnd(Procedure.DELETE_POLICY.text());
         edit("k8s/base/statefulset.yaml", "cpu: 100m", "cpu: 9999");
         shell.run(APPLY);
+        createSecretsAfterARefusal(secure);
 
         checkThatChangesAreRefused(resize, secure);
         edit("k8s/base/statefulset.yaml", " env:\n", " env:\n            - {name: TZ, value: UTC}\n");
@@ -49,6 +51,7 @@ class DriftCheckIT extends OnKubernetes {
         var secure = withoutWaits(Procedure.HELM_SECURE);
         // This setting remains in the values of a release whose security was turned off.
         shell.run(INSTALL + "--set resources.requests.cpu=9999,settings.HOLDFAST_SECURITY_AUTHENTICATION=off");
+        createSecretsAfterARefusal(secure);
 
         checkThatChangesAreRefused(resize, secure);
         shell.run(UPGRADE + "--set settings.TZ=UTC");
@@ -62,6 +65,7 @@ class DriftCheckIT extends OnKubernetes {
         var resize = withoutWaits(Procedure.HELM_RESIZE);
         var secure = withoutWaits(Procedure.HELM_SECURE);
         shell.run(INSTALL + "--set resources.requests.cpu=9999");
+        createSecretsAfterARefusal(secure);
 
         // The failed upgrade changes the StatefulSet, but --reuse-values ignores its values.
         shell.refusal(UPGRADE + "--set settings.TZ=UTC --wait --timeout=1s");
@@ -77,6 +81,13 @@ class DriftCheckIT extends OnKubernetes {
 
         edit("k8s/chart/templates/statefulset.yaml", "minReadySeconds: 10", "minReadySeconds: 11");
         assertThat(refusal(resize)).contains("+  minReadySeconds: 11");
+    }
+
+    private void createSecretsAfterARefusal(String secure) {
+        for (var secret : List.of("holdfast-keys", "holdfast-tls")) {
+            assertThat(refusal(secure)).contains("\"" + secret + "\" not found");
+            shell.run("kubectl create secret generic -n holdfast " + secret);
+        }
     }
 
     /** Leaves the variable {@code TZ} in the cluster. */
