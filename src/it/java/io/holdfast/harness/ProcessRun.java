@@ -21,7 +21,7 @@ record ProcessRun(Process process) implements NodeRun {
             List<String> wrapper, PackagedJar jar, List<String> arguments, Map<String, String> environment, Path log)
             throws IOException {
         var command = new ArrayList<>(wrapper);
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(StartupPriority.javaCommand());
         command.addAll(jar.jvmOptions());
         command.addAll(List.of("-jar", jar.path().toString()));
         command.addAll(arguments);
