@@ -31,22 +31,23 @@
         <tomcat.version>11.0.30</tomcat.version>
 
         <!-- Libraries that Spring Boot does not manage. -->
-        <ratis.version>3.3.0</ratis.version>
+        <ratis.version>3.3.1</ratis.version>
         <resilience4j.version>2.4.0</resilience4j.version>
-        <springdoc.version>3.1.1</springdoc.version>
+        <!-- Later releases are built for Spring Boot 4.2. -->
+        <springdoc.version>3.2.0</springdoc.version>
         <!-- With the native libraries of all platforms; this release has no smaller file for one of them. -->
         <rocksdb.version>11.14.0</rocksdb.version>
-        <archunit.version>1.5.0</archunit.version>
-        <kubernetes-client.version>26.0.0</kubernetes-client.version>
+        <archunit.version>1.5.1</archunit.version>
+        <kubernetes-client.version>27.0.1</kubernetes-client.version>
 
         <!-- Build tools. -->
         <toolchains-plugin.version>3.3.0</toolchains-plugin.version>
-        <spotless.version>3.11.0</spotless.version>
+        <spotless.version>3.12.0</spotless.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
-        <errorprone.version>2.50.0</errorprone.version>
-        <nullaway.version>0.14.3</nullaway.version>
-        <jacoco.version>0.8.15</jacoco.version>
-        <openapi-generator.version>7.27.0</openapi-generator.version>
+        <errorprone.version>2.54.0</errorprone.version>
+        <nullaway.version>0.14.4</nullaway.version>
+        <jacoco.version>0.8.16</jacoco.version>
+        <openapi-generator.version>7.29.0</openapi-generator.version>
 
         <!--
             Error Prone: its own errors, none of its warnings, and these warnings turned into errors.
@@ -298,8 +299,8 @@
                         <configuration>
                             <rules>
                                 <requireMavenVersion>
-                                    <version>[3.8.7,)</version>
-                                    <message>Maven 3.8.7 or newer is needed; ./mvnw brings the right one.</message>
+                                    <version>[3.10,)</version>
+                                    <message>Maven 3.10 or later is required; use ./mvnw, which downloads it.</message>
                                 </requireMavenVersion>
                                 <requireJavaVersion>
                                     <version>[17,)</version>

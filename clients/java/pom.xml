@@ -35,13 +35,13 @@
         <holdfast.jar>${maven.multiModuleProjectDirectory}/target/holdfast.jar</holdfast.jar>
         <spring-boot.version>4.1.3</spring-boot.version>
         <spring-boot3.version>3.5.16</spring-boot3.version>
-        <japicmp.version>0.27.0</japicmp.version>
-        <shedlock.version>7.9.0</shedlock.version>
-        <junit.version>6.0.3</junit.version>
-        <spotless.version>3.11.0</spotless.version>
+        <japicmp.version>1.1.0</japicmp.version>
+        <shedlock.version>7.12.0</shedlock.version>
+        <junit.version>6.1.3</junit.version>
+        <spotless.version>3.12.0</spotless.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
-        <errorprone.version>2.50.0</errorprone.version>
-        <nullaway.version>0.14.3</nullaway.version>
+        <errorprone.version>2.54.0</errorprone.version>
+        <nullaway.version>0.14.4</nullaway.version>
         <jspecify.version>1.0.1</jspecify.version>
 
         <!-- The same checks as in the server's pom.xml. Each value stays on one line. -->
@@ -90,7 +90,7 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-compiler-plugin</artifactId>
-                    <version>3.15.0</version>
+                    <version>3.16.0</version>
                     <configuration>
                         <compilerArgs>
                             <arg>-Xlint:all,-processing,-options,-classfile,-try</arg>
@@ -101,7 +101,7 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-surefire-plugin</artifactId>
-                    <version>3.5.6</version>
+                    <version>3.7.0</version>
                     <configuration>
                         <properties>
                             <!-- Test classes run concurrently, because they mostly wait. -->
@@ -122,17 +122,17 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-jar-plugin</artifactId>
-                    <version>3.5.0</version>
+                    <version>3.5.1</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-install-plugin</artifactId>
-                    <version>3.1.4</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-deploy-plugin</artifactId>
-                    <version>3.1.4</version>
+                    <version>3.2.0</version>
                 </plugin>
             </plugins>
         </pluginManagement>
@@ -176,7 +176,7 @@
                     <plugin>
                         <groupId>org.codehaus.mojo</groupId>
                         <artifactId>build-helper-maven-plugin</artifactId>
-                        <version>3.6.1</version>
+                        <version>3.9.1</version>
                         <executions>
                             <execution>
                                 <id>errorprone-exemptions</id>
@@ -265,7 +265,7 @@
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-source-plugin</artifactId>
-                        <version>3.4.0</version>
+                        <version>3.5.0</version>
                         <executions>
                             <execution>
                                 <goals>

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The two metadata files beside the log: one with the term and the vote, one with the group's last configuration.
- * Ratis silently ignores a missing vote and a damaged configuration, which would violate Raft's safety rules, so both
- * are checked here.
+ * Ratis silently ignores a missing file, which would violate Raft's safety rules, and names no remedy for a damaged
+ * one, so both are checked here.
  */
 final class RaftMetadata {
 

@@ -250,7 +250,7 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
 
     /**
      * Creates a group on an empty disk. A replica that failed to start cannot be started again, so the node must exit. Its
-     * directory is deleted, because the next start would take it for a group without members.
+     * directory is deleted, because the next start could take it for a group without members.
      */
     public void create(RatisServer ratisServer, LocalGroup group, List<RaftPeer> peers) {
         if (sharedStorage.failure() instanceof UncheckedIOException earlier) {

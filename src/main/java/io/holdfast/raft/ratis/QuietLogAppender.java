@@ -409,7 +409,7 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
 
     /**
      * Limits the leader's commit index to the entries that the follower will have after this request. If no entry
-     * precedes those that are sent, Ratis 3.3.0 counts one too many ({@code ServerImplUtils.effectiveCommitIndex}):
+     * precedes those that are sent, Ratis 3.3.1 counts one too many ({@code ServerImplUtils.effectiveCommitIndex}):
      * the follower would commit an entry of its own, left there by an earlier leader, and reject the right one
      * forever.
      */
