@@ -6,18 +6,19 @@
 #     -e HOLDFAST_SECURITY_TRUSTED_NETWORK=true \
 #     --read-only --tmpfs /tmp:exec --cap-drop ALL --security-opt no-new-privileges holdfast
 
-FROM maven:3.9-eclipse-temurin-25 AS build
+FROM eclipse-temurin:25-jdk AS build
 WORKDIR /build
 # Only the context of packages/build-image has a prebuilt.jar, which replaces the Maven build; .dockerignore excludes it.
-COPY pom.xml prebuilt.jar* ./
+COPY pom.xml mvnw prebuilt.jar* ./
+COPY .mvn .mvn
 # A build without sources first: the libraries that it fetches have a layer of their own, which stays as the pom stays.
-RUN [ -f prebuilt.jar ] || mvn -B -ntp -q -Pquick package >/dev/null 2>&1 || true
+RUN [ -f prebuilt.jar ] || sh mvnw -B -ntp -q -Pquick package >/dev/null 2>&1 || true
 COPY src/main src/main
 COPY cli cli
 COPY docs/openapi.json docs/
 # The commit that the server reports; the build context has no .git.
 ARG REVISION=""
-RUN if [ -f prebuilt.jar ]; then install -D prebuilt.jar target/holdfast.jar; else mvn -B -ntp -q -Pquick package "-Dholdfast.commit=$REVISION"; fi
+RUN if [ -f prebuilt.jar ]; then install -D prebuilt.jar target/holdfast.jar; else sh mvnw -B -ntp -q -Pquick package "-Dholdfast.commit=$REVISION"; fi
 COPY docker/trim ./
 RUN java -Djarmode=tools -jar target/holdfast.jar extract --layers --destination layers \
     && sh trim layers/dependencies/lib
