@@ -101,6 +101,6 @@ export function checkSyntax(content, contentType) {
       JSON.parse(content);
     }
   } catch (error) {
-    throw new Error(`This is not valid JSON: ${/** @type {Error} */ (error).message}. Correct it, or use the content type text/plain.`);
+    throw new Error(`This is not valid JSON: ${/** @type {Error} */ (error).message}. Correct it, or use the content type text/plain.`, {cause: error});
   }
 }

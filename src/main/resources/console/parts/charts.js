@@ -33,8 +33,7 @@ function runs(history, values) {
   return found;
 }
 
-/** @extends {Component<{history: SampleHistory, chart: ChartDefinition}, {pointer: number | null}>} */
-class Chart extends Component {
+class Chart extends /** @type {typeof Component<{history: SampleHistory, chart: ChartDefinition}, {pointer: number | null}>} */ (Component) {
   /** @type {{pointer: number | null}} */
   state = {pointer: null};
 
