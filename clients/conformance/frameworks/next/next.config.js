@@ -1,2 +1,2 @@
-// These settings only shorten the build.
-module.exports = { outputFileTracing: false, experimental: { cpus: 1 } };
+// This setting only shortens the build.
+module.exports = { experimental: { cpus: 1 } };

@@ -4,8 +4,11 @@ import { Holdfast } from "holdfast-client";
 // The build loads this module too, without HOLDFAST_URL.
 let holdfast;
 
-// Next.js caches the responses of fetch only in a GET route.
-export function GET(_request, { params: { key } }) {
+// Next.js caches the responses of fetch only with this setting, and only in a GET route.
+export const fetchCache = "default-cache";
+
+export async function GET(_request, { params }) {
+  const { key } = await params;
   holdfast ??= new Holdfast();
   const counters = holdfast.cache("counters");
   return holdfast.withLock(key, {}, async () => {
