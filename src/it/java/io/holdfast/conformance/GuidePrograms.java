@@ -57,7 +57,7 @@ final class GuidePrograms {
         jobs.extractTo(directory);
         finite.add(jobs);
         Guide.read("testing").extractTo(directory);
-        new Tool("env").run("clients/conformance/compile-guides", directory.toString());
+        new Tool("env").run("clients/conformance/check-guides", directory.toString());
         compileJava();
 
         var checks = new ConcurrentChecks();
@@ -192,7 +192,7 @@ final class GuidePrograms {
         return switch (extension(file)) {
             case "java" ->
                 file.equals(SPRING_PROGRAM) ? java(Adapter.springClassPath(), "shop." + name) : java(CLIENT, name);
-            case "ts" -> List.of("node", "--test-reporter=tap", name + ".js");
+            case "ts" -> List.of("node", "--test-reporter=tap", file);
             default ->
                 name.startsWith("test_")
                         ? List.of(PYTHON, "-m", "pytest", "-p", "holdfast_client.pytest_plugin", file)

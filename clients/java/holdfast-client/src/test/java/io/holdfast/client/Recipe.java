@@ -3,7 +3,6 @@ package io.holdfast.client;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -12,28 +11,24 @@ import java.util.stream.Stream;
 
 /** The example programs in clients/recipes. */
 enum Recipe {
-    PYTHON("lock.py", "lock.py", List.of("python3"), "python3", "-c", "import urllib.request"),
-    /** Runs as JavaScript, since the program has no type annotations. */
-    TYPESCRIPT("lock.ts", "lock.mjs", List.of("node"), "node", "-e", "fetch"),
-    GO("lock.go", "lock.go", List.of("go", "run"), "go", "version"),
-    SHELL("lock.sh", "lock.sh", List.of("bash"), "bash", "-c", "command -v curl");
+    PYTHON("lock.py", List.of("python3"), "python3", "-c", "import urllib.request"),
+    TYPESCRIPT("lock.ts", List.of("node"), "node", "-e", "assert(process.features.typescript)"),
+    GO("lock.go", List.of("go", "run"), "go", "version"),
+    SHELL("lock.sh", List.of("bash"), "bash", "-c", "command -v curl");
 
     private static final Path SOURCES = Path.of(System.getProperty("holdfast.root"), "clients", "recipes");
     private static final int LIMIT_SECONDS = 60;
 
     private final String source;
-    private final String program;
     private final List<String> command;
     private final List<String> check;
 
     /**
-     * @param program the file name under which the source is run
      * @param command the interpreter
      * @param check a command that succeeds if the interpreter is installed
      */
-    Recipe(String source, String program, List<String> command, String... check) {
+    Recipe(String source, List<String> command, String... check) {
         this.source = source;
-        this.program = program;
         this.command = command;
         this.check = List.of(check);
     }
@@ -64,11 +59,9 @@ enum Recipe {
 
     /** Starts the program, which acquires the lock and works for one second per step. */
     Run start(String lock, int steps, String... nodes) throws IOException {
-        var directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "recipe");
-        var copy = Files.copy(source(), directory.resolve(program), StandardCopyOption.REPLACE_EXISTING);
-        var output = directory.resolve("output");
+        var output = Files.createTempFile(Files.createDirectories(Path.of("target")), "recipe", ".out");
         var line = new ArrayList<>(command);
-        line.addAll(List.of(copy.toString(), lock, Integer.toString(steps)));
+        line.addAll(List.of(source().toString(), lock, Integer.toString(steps)));
         var builder = new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(output.toFile());
         builder.environment().put("HOLDFAST_URL", this == SHELL ? nodes[0] : String.join(",", nodes));
         builder.environment().put("no_proxy", "127.0.0.1");
