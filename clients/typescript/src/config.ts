@@ -27,7 +27,10 @@ export interface ClientOptions {
   requestsMax?: number;
   /** Replaces JSON as the format of message bodies and cache values. */
   serializer?: Serializer | undefined;
-  /** Makes the requests instead of the client's own connections, for example through a proxy. It must not cache. */
+  /**
+   * Makes the requests instead of the client's own connections, for example through a proxy. It must not cache, and
+   * should use HTTP/1.1: over HTTP/2, the retries of a keepalive share one connection, even if its node is frozen.
+   */
   fetch?: (url: string, init: RequestInit) => Promise<Response>;
   /** Receives the failures of background work. The default writes them to the console. */
   onWarning?: (message: string, cause?: unknown) => void;
