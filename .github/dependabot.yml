@@ -35,7 +35,7 @@ updates:
     schedule:
       interval: monthly
     ignore:
-      # The types are those of the oldest supported Node.js.
+      # The client has the types of the oldest Node.js that it supports, and the tools those of the required one.
       - dependency-name: "@types/node"
         update-types: ["version-update:semver-major"]
     groups:

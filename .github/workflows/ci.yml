@@ -25,6 +25,9 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v3
       # The image of the runner includes kind.
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" CI_KUBERNETES=.ci/kind .ci/run ${{ matrix.stage }}
@@ -53,7 +56,7 @@ jobs:
           java-version: 25
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - uses: actions/setup-python@v7
         with:
           python-version: "3.11"

@@ -25,5 +25,8 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - run: sudo apt-get update && sudo apt-get install -y faketime redis-server
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./holdfast prove hour ${{ matrix.parts }}

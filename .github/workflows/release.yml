@@ -41,7 +41,7 @@ jobs:
           java-version: 25
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - uses: actions/setup-python@v7
         with:
           python-version: "3.11"
@@ -151,8 +151,7 @@ jobs:
           name: release
       - uses: actions/setup-node@v7
         with:
-          # Trusted publishing requires npm 11.5.1.
-          node-version: 24
+          node-version: 26
       - name: Publish as a trusted publisher
         env:
           CHANNEL: ${{ contains(github.ref_name, '-') && 'next' || 'latest' }}

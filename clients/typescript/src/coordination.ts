@@ -157,7 +157,7 @@ export class Group extends Handle {
 
   async #readAll(first: GroupPage): Promise<Member[]> {
     const found = new Map<string, Member>();
-    for (let page = first; ; ) {
+    for (let page = first; ;) {
       for (const { member, value, joined } of page.members) {
         found.delete(member); // it may have rejoined between two pages
         found.set(member, { name: member, value: value ?? "", joined: BigInt(joined) });
@@ -204,7 +204,7 @@ export class Membership extends Activity {
   }
 
   async #rejoin(first: Session): Promise<void> {
-    for (let session = first; ; ) {
+    for (let session = first; ;) {
       await pause(Infinity, session.ended, this.stopping);
       try {
         session = await this.#put();

@@ -212,7 +212,7 @@ export class Queue<T = unknown> extends Destination {
     const { signal, ...filter } = known(options, "states", "olderThan", "signal");
     this.#checkFilters("purge", filter);
     let total = 0;
-    for (let upTo: string[] | undefined; ; ) {
+    for (let upTo: string[] | undefined; ;) {
       const request: Request = {
         method: "POST",
         path: `${this.path}/purge`,
