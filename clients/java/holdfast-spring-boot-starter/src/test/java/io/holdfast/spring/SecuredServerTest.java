@@ -18,6 +18,8 @@ import io.micrometer.tracing.otel.bridge.OtelTracer;
 import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.propagation.ContextPropagators;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
+import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
+import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,7 +93,10 @@ class SecuredServerTest extends ServerTest {
     }
 
     private static ObservationRegistry tracing() {
-        var spans = SdkTracerProvider.builder().build().get("test");
+        // Without a processor, OpenTelemetry 1.68 creates no spans.
+        var processor = SimpleSpanProcessor.create(SpanExporter.composite());
+        var spans =
+                SdkTracerProvider.builder().addSpanProcessor(processor).build().get("test");
         var tracer = new OtelTracer(spans, new OtelCurrentTraceContext(), event -> {});
         var propagator = new OtelPropagator(ContextPropagators.create(W3CTraceContextPropagator.getInstance()), spans);
         var registry = ObservationRegistry.create();
