@@ -55,6 +55,7 @@ class DriftCheckIT extends OnKubernetes {
 
         checkThatChangesAreRefused(resize, secure);
         shell.run(UPGRADE + "--set settings.TZ=UTC");
+        checkThatInvalidValuesAreRefused(secure);
 
         checkThatUnreadyPodsPreventOnlyARollout(resize, secure);
         assertThat(variable("HOLDFAST_SECURITY_AUTHENTICATION")).isEqualTo("required");
@@ -99,6 +100,14 @@ class DriftCheckIT extends OnKubernetes {
         shell.run("kubectl set env -n holdfast statefulset/holdfast TZ=UTC");
         assertThat(refusal(resize)).containsPattern(LOST_VARIABLE);
         assertThat(refusal(secure)).containsPattern(LOST_VARIABLE);
+    }
+
+    /** The chart rejects the first value. The second needs cert-manager, which the cluster lacks. */
+    private void checkThatInvalidValuesAreRefused(String secure) {
+        assertThat(refusal(secure.replace("=required", "=required,secure.dnsNames={a.example}")))
+                .contains("applies only to a certificate from cert-manager");
+        assertThat(refusal(secure.replace("=required", "=required,secure.issuerRef.name=ca")))
+                .contains("no matches for kind \"Certificate\"");
     }
 
     /** After a restart, a resize would start a rollout. Securing stops all pods anyway, so it proceeds. */
