@@ -6,7 +6,7 @@
     <parent>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-starter-parent</artifactId>
-        <version>4.1.3</version>
+        <version>4.2.1</version>
         <relativePath/>
     </parent>
 
@@ -27,21 +27,16 @@
         <java.version>25</java.version>
         <start-class>io.holdfast.HoldfastApplication</start-class>
 
-        <!-- A later patch release than the one that Spring Boot manages. -->
-        <tomcat.version>11.0.30</tomcat.version>
-
         <!-- Libraries that Spring Boot does not manage. -->
         <ratis.version>3.3.1</ratis.version>
         <resilience4j.version>2.4.0</resilience4j.version>
-        <!-- Later releases are built for Spring Boot 4.2. -->
-        <springdoc.version>3.2.0</springdoc.version>
+        <springdoc.version>3.4.0</springdoc.version>
         <!-- With the native libraries of all platforms; this release has no smaller file for one of them. -->
         <rocksdb.version>11.14.0</rocksdb.version>
         <archunit.version>1.5.1</archunit.version>
         <kubernetes-client.version>27.0.1</kubernetes-client.version>
 
         <!-- Build tools. -->
-        <toolchains-plugin.version>3.3.0</toolchains-plugin.version>
         <spotless.version>3.12.0</spotless.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
         <errorprone.version>2.54.0</errorprone.version>
@@ -84,9 +79,8 @@
         <test.huge-pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.huge-pages>
         <!-- Concurrent tests share these pools, and one test must not occupy all of their threads. -->
         <test.pools>-Djdk.virtualThreadScheduler.parallelism=8 -Djava.util.concurrent.ForkJoinPool.common.parallelism=8</test.pools>
+        <!-- With several JVMs, each runs one class at a time, and only its tests overlap. -->
         <test.processes>1</test.processes>
-        <!-- To distribute tests over several JVMs, Maven loads the test classes, which requires it to run on JDK 25. -->
-        <test.processes-max>1</test.processes-max>
         <!-- Concurrent runs of process tests need separate summary files. -->
         <processes.summary>processes-summary</processes.summary>
         <!-- Options for the JVM of the process tests; -DargLine does not reach it. -->
@@ -224,6 +218,12 @@
             <version>${archunit.version}</version>
             <scope>test</scope>
         </dependency>
+        <!-- The Java client that GeneratedClientsIT generates uses Jackson 2. -->
+        <dependency>
+            <groupId>com.fasterxml.jackson.datatype</groupId>
+            <artifactId>jackson-datatype-jsr310</artifactId>
+            <scope>test</scope>
+        </dependency>
         <!-- The API's own types, to check the files in k8s/ against. -->
         <dependency>
             <groupId>io.kubernetes</groupId>
@@ -303,17 +303,11 @@
                                     <message>Maven 3.10 or later is required; use ./mvnw, which downloads it.</message>
                                 </requireMavenVersion>
                                 <requireJavaVersion>
-                                    <version>[17,)</version>
-                                    <message>Maven itself needs Java 17 or newer, best a JDK 25: set JAVA_HOME to one.</message>
-                                </requireJavaVersion>
-                                <requireJavaVersion>
-                                    <level>WARN</level>
                                     <version>[25,)</version>
-                                    <message>The format check is skipped: it needs Maven to run on JDK 25. Set JAVA_HOME to one.</message>
+                                    <message>JDK 25 or later is required; install one, and set JAVA_HOME to it.</message>
                                 </requireJavaVersion>
                                 <dependencyConvergence/>
                                 <bannedDependencies>
-                                    <!-- Jackson 2's databind comes with springdoc: an ArchUnit rule keeps it out of our code. -->
                                     <excludes>
                                         <exclude>org.projectlombok</exclude>
                                         <exclude>org.mapstruct</exclude>
@@ -327,6 +321,31 @@
                     </execution>
                 </executions>
             </plugin>
+            <plugin>
+                <groupId>com.diffplug.spotless</groupId>
+                <artifactId>spotless-maven-plugin</artifactId>
+                <version>${spotless.version}</version>
+                <configuration>
+                    <java>
+                        <includes>
+                            <include>src/*/java/**/*.java</include>
+                        </includes>
+                        <!-- It also orders the imports and drops the unused ones. -->
+                        <palantirJavaFormat>
+                            <version>${palantir-java-format.version}</version>
+                        </palantirJavaFormat>
+                    </java>
+                </configuration>
+                <executions>
+                    <execution>
+                        <id>check</id>
+                        <phase>validate</phase>
+                        <goals>
+                            <goal>check</goal>
+                        </goals>
+                    </execution>
+                </executions>
+            </plugin>
             <!-- The bill of materials, which /actuator/sbom shows to operators; configured by the parent. -->
             <plugin>
                 <groupId>org.cyclonedx</groupId>
@@ -334,53 +353,15 @@
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-toolchains-plugin</artifactId>
-                <version>${toolchains-plugin.version}</version>
-                <executions>
-                    <execution>
-                        <!-- Maven prints the id when the goal fails: it says the remedy. -->
-                        <id>Holdfast-needs-a-JDK-25:-install-one-or-set-JAVA_HOME-to-it</id>
-                        <phase>validate</phase>
-                        <goals>
-                            <goal>select-jdk-toolchain</goal>
-                        </goals>
-                        <configuration>
-                            <version>[25,26)</version>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-compiler-plugin</artifactId>
                 <configuration>
-                    <fork>true</fork>
+                    <!-- The compiler runs in Maven's JVM, whose internals .mvn/jvm.config opens to Error Prone. -->
                     <showWarnings>true</showWarnings>
                     <compilerArgs>
                         <arg>-Xlint:all,-processing,-serial,-classfile,-this-escape</arg>
                         <arg>-Werror</arg>
                         <arg>-XDcompilePolicy=simple</arg>
                         <arg>--should-stop=ifError=FLOW</arg>
-                        <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                        <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                        <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                        <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                        <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                        <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                        <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                        <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                        <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                        <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-                        <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
-                        <!-- The compiler is done before a second tier of the JIT pays off. -->
-                        <arg>-J-XX:TieredStopAtLevel=1</arg>
-                        <arg>-J-XX:+UseParallelGC</arg>
-                        <arg>-J-XX:MetaspaceSize=256m</arg>
-                        <arg>-J-XX:ReservedCodeCacheSize=240m</arg>
-                        <!-- Huge pages where the system offers them, and no warning elsewhere. -->
-                        <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
-                        <arg>-J-XX:+UseTransparentHugePages</arg>
-                        <arg>-J-Xlog:pagesize=off</arg>
                     </compilerArgs>
                     <annotationProcessorPaths>
                         <!-- Editors complete the properties from its metadata, and a node refuses those that are not in it. -->
@@ -606,47 +587,6 @@
     </build>
 
     <profiles>
-        <!-- Spotless runs in Maven's own JVM, and the formatter has to know the language it formats. -->
-        <profile>
-            <id>on-25</id>
-            <activation>
-                <jdk>[25,)</jdk>
-            </activation>
-            <properties>
-                <!-- With several JVMs, each runs one class at a time, and only its tests overlap. -->
-                <test.processes-max>3</test.processes-max>
-            </properties>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>com.diffplug.spotless</groupId>
-                        <artifactId>spotless-maven-plugin</artifactId>
-                        <version>${spotless.version}</version>
-                        <configuration>
-                            <java>
-                                <includes>
-                                    <include>src/*/java/**/*.java</include>
-                                </includes>
-                                <!-- It also orders the imports and drops the unused ones. -->
-                                <palantirJavaFormat>
-                                    <version>${palantir-java-format.version}</version>
-                                </palantirJavaFormat>
-                            </java>
-                        </configuration>
-                        <executions>
-                            <execution>
-                                <id>check</id>
-                                <phase>validate</phase>
-                                <goals>
-                                    <goal>check</goal>
-                                </goals>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-
         <!--
             Reads the commit of a clone or worktree; if git is missing or fails, the commit is unknown.
             git-commit-id-maven-plugin 9.2 would report the main checkout's commit in a linked worktree.
@@ -697,7 +637,7 @@
             <properties>
                 <maven.test.skip>true</maven.test.skip>
                 <spotless.check.skip>true</spotless.check.skip>
-                <enforcer.skip>true</enforcer.skip>
+                <enforcer.skipRules>dependencyConvergence,bannedDependencies</enforcer.skipRules>
                 <errorprone.checks>-XepDisableAllChecks</errorprone.checks>
                 <nullaway.checks>-Xep:NullAway:OFF</nullaway.checks>
             </properties>
@@ -709,7 +649,7 @@
             <properties>
                 <test.compiler-option>-Xplugin:ErrorProne ${errorprone.checks} -Xep:NullAway:OFF -XepExcludedPaths:.*/holdfast-client/src/.*</test.compiler-option>
                 <test.excluded-tags/>
-                <test.processes>${test.processes-max}</test.processes>
+                <test.processes>3</test.processes>
                 <system-tests.skip>false</system-tests.skip>
                 <processes.skip>false</processes.skip>
                 <containers.skip>false</containers.skip>
@@ -726,7 +666,7 @@
             </activation>
             <properties>
                 <test.excluded-tags/>
-                <test.processes>${test.processes-max}</test.processes>
+                <test.processes>3</test.processes>
             </properties>
         </profile>
 

@@ -20,8 +20,6 @@ server:
     # Omits the probes that nodes send each other.
     accesslog:
       condition-unless: holdfast.probe
-    # A node does not know the scheme with which clients reach a proxy.
-    use-relative-redirects: true
 
 spring:
   application:

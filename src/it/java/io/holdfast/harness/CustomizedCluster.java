@@ -46,7 +46,7 @@ public final class CustomizedCluster {
                 .with("spring.jackson.serialization.indent-output", true)
                 .with("springdoc.api-docs.path", "/spec")
                 .with("springdoc.swagger-ui.path", "/help/ui")));
-        nodes.configure("n2", "server.forward-headers-strategy", "framework");
+        nodes.configure("n2", "server.request.header.forwarded.strategy", "framework");
         nodes.configure("n3", "server.forward-headers-strategy", "native");
         for (var node : nodes.names()) {
             clients.put(node, new Http(nodes.url(node).getPort()));

@@ -10,11 +10,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
-import org.springframework.http.RequestEntity;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
 import org.springframework.util.StringUtils;
 import org.springframework.web.client.HttpClientErrorException;
-import org.springframework.web.client.RestOperations;
+import org.springframework.web.client.RestClient;
 
 /** Downloads an issuer's signing keys (JWKS), from a configured URL or from the one in the issuer's metadata. */
 final class JwksEndpoint {
@@ -24,7 +23,7 @@ final class JwksEndpoint {
     private static final MediaType JWK_SET = new MediaType("application", "jwk-set+json");
 
     private final String issuer;
-    private final RestOperations http;
+    private final RestClient http;
     private final @Nullable String configured;
     private volatile @Nullable String location;
 
@@ -33,7 +32,7 @@ final class JwksEndpoint {
         this.issuer = issuer;
         this.configured = location;
         this.location = location;
-        this.http = JwksFetchLimit.operations(connections);
+        this.http = JwksFetchLimit.client(connections);
     }
 
     JWKSet fetch() {
@@ -74,9 +73,10 @@ final class JwksEndpoint {
     }
 
     private String get(String url) {
-        var request = RequestEntity.get(URI.create(url))
+        var response = http.get()
+                .uri(URI.create(url))
                 .accept(MediaType.APPLICATION_JSON, JWK_SET)
-                .build();
-        return Objects.requireNonNullElse(http.exchange(request, String.class).getBody(), "");
+                .retrieve();
+        return Objects.requireNonNullElse(response.body(String.class), "");
     }
 }

@@ -9,8 +9,7 @@ import org.springframework.http.client.ClientHttpRequestExecution;
 import org.springframework.http.client.ClientHttpRequestInterceptor;
 import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
-import org.springframework.web.client.RestOperations;
-import org.springframework.web.client.RestTemplate;
+import org.springframework.web.client.RestClient;
 
 /**
  * Limits requests to the token issuer for its signing keys (JWKS). They have a short timeout, because a client's
@@ -34,12 +33,13 @@ final class JwksFetchLimit implements ClientHttpRequestInterceptor {
                     .timeoutDuration(Duration.ZERO)
                     .build());
 
-    static RestOperations operations(SimpleClientHttpRequestFactory requests) {
+    static RestClient client(SimpleClientHttpRequestFactory requests) {
         requests.setConnectTimeout(TIMEOUT);
         requests.setReadTimeout(TIMEOUT);
-        var operations = new RestTemplate(requests);
-        operations.getInterceptors().add(new JwksFetchLimit());
-        return operations;
+        return RestClient.builder()
+                .requestFactory(requests)
+                .requestInterceptor(new JwksFetchLimit())
+                .build();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.holdfast.startup;
 
 import java.util.HashMap;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
@@ -21,8 +22,10 @@ final class BootDefaultsInitializer implements ApplicationContextInitializer<Con
             defaults.put("management.server.address", "${server.address:}");
         }
         // On Kubernetes, any pod could choose its audited address with X-Forwarded-For, unless the proxies are named.
-        if (!environment.containsProperty("server.tomcat.remoteip.internal-proxies")) {
-            defaults.put("server.forward-headers-strategy", "none");
+        // Boot rejects a strategy that is set under both of its names.
+        if (Stream.of("server.tomcat.remoteip.internal-proxies", "server.forward-headers-strategy")
+                .noneMatch(environment::containsProperty)) {
+            defaults.put("server.request.header.forwarded.strategy", "none");
         }
         environment.getPropertySources().addLast(new MapPropertySource("bootDefaults", defaults));
         // Many beans check settings, answer peers or run tasks, although no other bean depends on them.

@@ -36,7 +36,6 @@ final class BootSettingCheck {
             rule("server.shutdown", "graceful", "aborts requests at shutdown"),
             rule("spring.main.register-shutdown-hook", "true", "stops the node without a transfer of leadership"),
             rule("spring.mvc.servlet.path", "/?", PATHS + ", unlike server.servlet.context-path"),
-            rule("spring.mvc.pathmatch.matching-strategy", "path.?pattern.?parser", PATHS),
             rule("spring.mvc.apiversion.*", NO_VALUE, PATHS),
             rule("server.tomcat.uri-encoding", "utf-?8", "corrupts names that are not ASCII"),
             rule("spring.web.error.path", "/error", "replaces some problem responses"),

@@ -9,7 +9,7 @@ import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ValveBase;
 import org.jspecify.annotations.Nullable;
 
-/** Preserves the headers of a reverse proxy, which {@code server.forward-headers-strategy} removes from a request. */
+/** Preserves the headers of a reverse proxy, which Spring Boot's handling of forwarded headers removes from a request. */
 public final class ProxyHeaders extends ValveBase {
 
     static final String PREFIX = "X-Forwarded-Prefix";

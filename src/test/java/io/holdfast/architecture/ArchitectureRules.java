@@ -99,15 +99,6 @@ final class ArchitectureRules {
         return onlyKnownTo(packages.root() + ".store..", "org.rocksdb..");
     }
 
-    /** Rule 4. Jackson 2 is only a transitive dependency; use {@code tools.jackson}. Both share the annotations. */
-    ArchRule jackson2IsNotUsed() {
-        return noClasses()
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("com.fasterxml.jackson.databind..", "com.fasterxml.jackson.core..")
-                .allowEmptyShould(true);
-    }
-
     private static ArchRule onlyKnownTo(String those, String library) {
         return noClasses()
                 .that(resideOutsideOfPackages(those))
@@ -261,7 +252,6 @@ final class ArchitectureRules {
                 onlyRaftKnowsRatis(),
                 onlyRedisKnowsSpringData(),
                 onlyStoreKnowsRocksDb(),
-                jackson2IsNotUsed(),
                 controllersArePackagePrivateAndInWeb(),
                 controllersHoldOnlyThePortAndTheirOwn(),
                 servicesUseNoHttpOrJsonLibrary(),

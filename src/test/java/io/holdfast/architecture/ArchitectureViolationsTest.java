@@ -62,7 +62,6 @@ class ArchitectureViolationsTest {
             new Violation("Ratis", ArchitectureRules::onlyRaftKnowsRatis, List.of("KnowsLibraries.peer()")),
             new Violation("Spring Data", ArchitectureRules::onlyRedisKnowsSpringData, List.of("StringRedisTemplate")),
             new Violation("RocksDB", ArchitectureRules::onlyStoreKnowsRocksDb, List.of("UsesRocksDb.open(")),
-            new Violation("old Jackson", ArchitectureRules::jackson2IsNotUsed, List.of("KnowsLibraries.jackson()")),
             new Violation(
                     "controllers",
                     ArchitectureRules::controllersArePackagePrivateAndInWeb,

@@ -6,6 +6,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
 import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.boot.web.server.autoconfigure.ConditionalOnForwardedHeaderStrategy;
+import org.springframework.boot.web.server.autoconfigure.ForwardedHeaderStrategy;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.support.GenericApplicationContext;
 
 class BootDefaultsInitializerTest {
@@ -32,19 +36,37 @@ class BootDefaultsInitializerTest {
     @ParameterizedTest
     @CsvSource({
         "server.port=8080, none",
+        "server.request.header.forwarded.strategy=framework, framework",
         "server.forward-headers-strategy=framework, framework",
         "server.tomcat.remoteip.internal-proxies=10.0.0.5/32, by platform"
     })
     void forwardedHeadersAreIgnoredUnlessAStrategyOrTheProxiesAreNamed(String setting, String strategy) {
-        try (var context = new GenericApplicationContext()) {
-            var environment = context.getEnvironment();
+        try (var context = new AnnotationConfigApplicationContext()) {
             TestPropertyValues.of(setting).applyTo(context);
-            ConfigDataEnvironmentPostProcessor.applyTo(environment);
+            ConfigDataEnvironmentPostProcessor.applyTo(context.getEnvironment());
 
             new BootDefaultsInitializer().initialize(context);
+            context.register(Strategies.class);
+            context.refresh();
 
-            assertThat(environment.getProperty("server.forward-headers-strategy", "by platform"))
+            assertThat(context.getBeanProvider(String.class).getIfAvailable(() -> "by platform"))
                     .isEqualTo(strategy);
+        }
+    }
+
+    /** Names the strategy that Spring Boot selects. */
+    static class Strategies {
+
+        @Bean
+        @ConditionalOnForwardedHeaderStrategy(ForwardedHeaderStrategy.NONE)
+        static String none() {
+            return "none";
+        }
+
+        @Bean
+        @ConditionalOnForwardedHeaderStrategy(ForwardedHeaderStrategy.FRAMEWORK)
+        static String framework() {
+            return "framework";
         }
     }
 }

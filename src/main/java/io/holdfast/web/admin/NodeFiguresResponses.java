@@ -17,7 +17,7 @@ final class NodeFiguresResponses {
             @Schema(description = "The version of the server; null if the build has no version information") @Nullable
             String version,
 
-            @Schema(description = "The commit that the server was built from; null if unknown, as up to 0.1.0-M3")
+            @Schema(description = "The commit that the server was built from; null if unknown")
             @Nullable
             String commit,
 

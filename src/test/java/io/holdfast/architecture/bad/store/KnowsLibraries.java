@@ -1,10 +1,9 @@
 package io.holdfast.architecture.bad.store;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** Violation: uses libraries that are forbidden or reserved for other packages. */
+/** Violation: uses libraries that are reserved for other packages. */
 final class KnowsLibraries {
 
     RaftPeerId peer() {
@@ -13,9 +12,5 @@ final class KnowsLibraries {
 
     Class<?> redis() {
         return StringRedisTemplate.class;
-    }
-
-    ObjectMapper jackson() {
-        return new ObjectMapper();
     }
 }
