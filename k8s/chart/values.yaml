@@ -6,7 +6,7 @@ commonAnnotations: {}
 
 image:
   repository: holdfast
-  # If empty, the chart's appVersion; a release that runs "latest" keeps that
+  # If empty, the chart's appVersion
   tag: ""
   # sha256:...; takes precedence over the tag
   digest: ""

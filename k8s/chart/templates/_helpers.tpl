@@ -45,14 +45,7 @@ metadata:
 {{- if $image.digest }}
 {{- $image.repository }}@{{ $image.digest }}
 {{- else }}
-{{- $tag := $image.tag | default .Chart.AppVersion }}
-{{- /* A release that runs "latest" keeps it, because its registry may have no other tag. */}}
-{{- if and .Release.IsUpgrade (not $image.tag) }}
-{{- range include "holdfast.runningContainers" . | fromJsonArray }}
-{{- if eq .image (print $image.repository ":latest") }}{{ $tag = "latest" }}{{ end }}
-{{- end }}
-{{- end }}
-{{- $image.repository }}:{{ $tag }}
+{{- $image.repository }}:{{ $image.tag | default .Chart.AppVersion }}
 {{- end }}
 {{- end }}
 
