@@ -45,7 +45,6 @@ final class ClusterLife implements AutoCloseable {
     private static final Pattern REFUSAL = Pattern.compile("verdict=(DIVERGED|DISPUTED)|waits for .* before it votes");
 
     private final Path directory;
-    private final boolean releaseOnly;
     private final boolean hasRelays;
     private final ClusterModel model = new ClusterModel();
     private final Canaries canaries = new Canaries();
@@ -64,18 +63,13 @@ final class ClusterLife implements AutoCloseable {
 
     private volatile JsonNode apiKey;
     private ScheduleAudit schedule;
-    private boolean usesNewFeatures;
     private boolean sawClientCopies;
     private boolean passed;
 
-    /**
-     * @param actions the actions that will be applied; the nodes connect through relays only if these block a link
-     * @param releaseOnly whether all nodes run 0.1.0-M3, as a negative control
-     */
-    ClusterLife(Path directory, List<Action> actions, boolean releaseOnly) throws IOException, JOSEException {
+    /** @param actions the actions that will be applied; the nodes connect through relays only if these block a link */
+    ClusterLife(Path directory, List<Action> actions) throws IOException, JOSEException {
         hasRelays = actions.stream().anyMatch(action -> action.kind().blocksLink());
         this.directory = directory;
-        this.releaseOnly = releaseOnly;
         external = new ExternalSystems(directory);
         traffic = new Traffic();
     }
@@ -97,15 +91,9 @@ final class ClusterLife implements AutoCloseable {
         }
         model.apply(action);
         impaired.addAll(model.faults.keySet());
-        if (releaseOnly) {
-            model.released.addAll(model.nodes());
-        }
         long begun = System.nanoTime();
         perform(action);
         if (deployment != null) {
-            if (!usesNewFeatures && !releaseOnly && model.faults.isEmpty()) {
-                useNewFeatures();
-            }
             // Nodes cannot forward requests across a skew of hours. BlockedLinksIT bounds the gap after a blocked link.
             boolean isContinuous = wasBusy
                     && !action.kind().blocksLink()
@@ -219,11 +207,6 @@ final class ClusterLife implements AutoCloseable {
             deployment.put("/queues/" + Deployment.queueIn(group, "canaries"), Map.of("shards", 1, "ttl", "8h"));
             canaries.renew(deployment, group);
         }
-        connect();
-    }
-
-    /** Starts to use the features that 0.1.0-M3 lacks. */
-    private void useNewFeatures() {
         deployment.put("/caches/" + Application.CONFIGURATION, Map.of("eviction", "none"));
         var subscription = Map.of(
                 "topic", Application.TOPIC, "visibility", Application.VISIBILITY.toSeconds() + "s", "failuresMax", 100);
@@ -233,8 +216,7 @@ final class ClusterLife implements AutoCloseable {
                 created -> created.path("pendingShards").isEmpty()));
         DeliveryLimits.create(deployment);
         schedule = new ScheduleAudit(deployment, SCHEDULED_QUEUE);
-        traffic.useNewFeatures();
-        usesNewFeatures = true;
+        connect();
     }
 
     private void restore() {
@@ -249,7 +231,7 @@ final class ClusterLife implements AutoCloseable {
 
     private void startFounders(Map<String, String> properties) {
         try (var _ = deployment) {
-            deployment = new Deployment(model, external, releaseOnly, hasRelays);
+            deployment = new Deployment(model, external, hasRelays);
         }
         external.certify(model.nodes());
         model.nodes().forEach(node -> deployment.start(node, properties, Map.of()));
@@ -262,9 +244,6 @@ final class ClusterLife implements AutoCloseable {
                 .toList();
         traffic.connect(
                 urls, external.authority.trusted(), () -> apiKey.path("token").asString(), external::token);
-        if (usesNewFeatures) {
-            traffic.useNewFeatures();
-        }
     }
 
     /** Repeats the request if its response was lost, because a replayed response lacks the secret. */
@@ -289,7 +268,7 @@ final class ClusterLife implements AutoCloseable {
         observe(LEADERSHIP_WAIT, () -> new ClusterReport(deployment.get("/cluster")).leadsDataGroup(node));
         canaries.check(deployment, node, Deployment.GROUPS);
         WallClocks.writeOffset(deployment.processes, node, Duration.ZERO);
-        if (usesNewFeatures && report.members(Deployment.COORDINATION).equals(List.of(node))) {
+        if (report.members(Deployment.COORDINATION).equals(List.of(node))) {
             // The clock of a sole voter is a majority, so the schedule has run ahead. A restart ends the skew at once.
             restart(node);
             awaitReadiness();
@@ -427,7 +406,7 @@ final class ClusterLife implements AutoCloseable {
             }
             sawClientCopies();
         }
-        if (usesNewFeatures && groups.equals(Deployment.GROUPS)) {
+        if (groups.equals(Deployment.GROUPS)) {
             DeliveryLimits.check(deployment);
             schedule.check(deployment);
         }
@@ -451,13 +430,11 @@ final class ClusterLife implements AutoCloseable {
         await("client copies", this::sawClientCopies, Boolean::booleanValue);
         await("traces", external::hasTraces, seen -> seen || ExternalSystems.PLAIN);
         var sizes = traffic.conclude();
-        if (usesNewFeatures) {
-            traffic.close();
-            await(
-                    "the end of temporary queues",
-                    () -> deployment.get("/queues?topic=" + Application.TOPIC).findValuesAsString("queue"),
-                    Application.SUBSCRIPTIONS::equals);
-        }
+        traffic.close();
+        await(
+                "the end of temporary queues",
+                () -> deployment.get("/queues?topic=" + Application.TOPIC).findValuesAsString("queue"),
+                Application.SUBSCRIPTIONS::equals);
         if (model.storageNodes().size() > 1 && model.abandoned.isEmpty()) {
             deployment.command("verify").assertSuccess();
         }

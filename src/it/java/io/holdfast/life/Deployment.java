@@ -50,7 +50,6 @@ final class Deployment implements AutoCloseable, ScheduleAudit.Requests {
     private static final String API = "/api/v1";
     private static final String ADMIN_KEY = "hf_00000000000000aa_" + "A".repeat(43);
     private static final Path RELEASE = Path.of("target", "release", "holdfast.jar");
-    private static final Path CONTROL_RELEASE = Path.of("target", "release-a0a4df2", "holdfast.jar");
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
 
     /** Each vote needs a TLS handshake, which can take seconds on a machine that is too busy for bounds on speed. */
@@ -63,7 +62,6 @@ final class Deployment implements AutoCloseable, ScheduleAudit.Requests {
 
     private final ClusterModel model;
     private final ExternalSystems external;
-    private final boolean isControl;
     private final ClientAccess admin;
     private final HttpApi http;
     /** Other clusters, by the stopped node whose peer address they use. */
@@ -77,12 +75,8 @@ final class Deployment implements AutoCloseable, ScheduleAudit.Requests {
     private final Set<String> supervised = new TreeSet<>();
     private final Set<String> withSigningKeys = new TreeSet<>();
 
-    /**
-     * @param isControl whether released nodes run 0.1.0-M3 instead of the latest release
-     * @param hasRelays whether links can be blocked
-     */
-    Deployment(ClusterModel model, ExternalSystems external, boolean isControl, boolean hasRelays) {
-        this.isControl = isControl;
+    /** @param hasRelays whether links can be blocked */
+    Deployment(ClusterModel model, ExternalSystems external, boolean hasRelays) {
         this.model = model;
         this.external = external;
         admin = new ClientAccess(ExternalSystems.PLAIN ? null : external.authority.trusted(), ADMIN_KEY);
@@ -122,9 +116,8 @@ final class Deployment implements AutoCloseable, ScheduleAudit.Requests {
     void start(String node, Map<String, String> overrides, Map<String, String> environment) {
         Optional.ofNullable(strangers.remove(node)).ifPresent(ProcessCluster::close);
         var properties = properties(node, overrides);
-        var release = isControl ? CONTROL_RELEASE : RELEASE;
         if (model.released.contains(node)) {
-            processes.start(node, PackagedJar.prepared(release), properties, environment);
+            processes.start(node, PackagedJar.prepared(RELEASE), properties, environment);
         } else if (environment.isEmpty()) {
             processes.start(node, properties);
         } else {
@@ -160,7 +153,7 @@ final class Deployment implements AutoCloseable, ScheduleAudit.Requests {
                     .orElse(others.getFirst());
             processes.prepareJoin(node);
             properties.put("holdfast.cluster.join", processes.peerAddress(contact));
-        } else if (!isControl && !model.members.values().stream().allMatch(Member::isFounder)) {
+        } else if (!model.members.values().stream().allMatch(Member::isFounder)) {
             properties.put(
                     "holdfast.cluster.discover",
                     others.stream().map(processes::peerAddress).collect(Collectors.joining(",")));

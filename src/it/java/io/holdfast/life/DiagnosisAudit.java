@@ -129,7 +129,7 @@ final class DiagnosisAudit {
         return finding.is(FindingCode.NODE_NOT_MEMBER) && finding.remedy().contains("an empty data directory");
     }
 
-    /** Omits the nodes that are down, and those of a release without the diagnosis. */
+    /** Omits the nodes that are down or do not respond. */
     private static List<DiagnosisReport> reports(Deployment deployment, List<String> nodes) {
         return nodes.stream()
                 .filter(deployment::isUp)

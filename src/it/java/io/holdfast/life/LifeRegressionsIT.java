@@ -9,17 +9,20 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Applies each {@link Regression} to a cluster with TLS, login, tracing and the mirror. */
+/**
+ * Alters a log and rolls back a disk in a cluster with TLS, login, tracing and the mirror. The faults of the other
+ * {@link Regression}s have cheaper tests, so only {@link LifeTrial} runs them.
+ */
 @NeedsRedis
 @Tag(Lane.LIFE)
 @Timeout(900)
 class LifeRegressionsIT {
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"DISPUTED_REPLICA", "FORGOTTEN_GRANT"})
     void guaranteesHoldAfterEveryAction(Regression regression, @TempDir Path directory) throws Exception {
         var actions = Action.parse(regression.actions);
-        try (var life = new ClusterLife(directory, actions, false)) {
+        try (var life = new ClusterLife(directory, actions)) {
             for (var action : actions) {
                 System.out.println(regression + ": " + action);
                 life.apply(action);

@@ -1,7 +1,6 @@
 package io.holdfast.life;
 
 import static io.holdfast.harness.Progress.report;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.holdfast.testing.NeedsRedis;
@@ -24,7 +23,6 @@ class LifeTrial {
     private static final String ACTIONS = "holdfast.life.actions";
     private static final String REGRESSIONS = "holdfast.life.regressions";
     private static final String LIVENESS = "holdfast.life.liveness";
-    private static final boolean RELEASE_ONLY = Boolean.getBoolean("holdfast.life.release");
 
     @TempDir
     private Path directory;
@@ -38,7 +36,8 @@ class LifeTrial {
         var names = System.getProperty(REGRESSIONS);
         if (names != null) {
             return Regression.named(names).stream()
-                    .map(regression -> dynamicTest(regression.toString(), () -> run(regression)));
+                    .map(regression -> dynamicTest(
+                            regression.toString(), () -> run(regression.toString(), Action.parse(regression.actions))));
         }
         int length = Integer.parseInt(System.getProperty("holdfast.life.length", "30"));
         return Seeds.count(Integer.parseInt(System.getProperty("holdfast.life.seeds", "1")))
@@ -62,20 +61,9 @@ class LifeTrial {
                 : ActionGenerator.generate(seed, length);
     }
 
-    private void run(Regression regression) {
-        var actions = Action.parse(RELEASE_ONLY ? regression.controlActions() : regression.actions);
-        if (RELEASE_ONLY) {
-            assertThatThrownBy(() -> run(regression.toString(), actions))
-                    .cause()
-                    .hasMessageFindingMatch(regression.symptom);
-        } else {
-            run(regression.toString(), actions);
-        }
-    }
-
     private void run(String name, List<Action> actions) {
         int begun = 0;
-        try (var life = new ClusterLife(Files.createTempDirectory(directory, "life"), actions, RELEASE_ONLY)) {
+        try (var life = new ClusterLife(Files.createTempDirectory(directory, "life"), actions)) {
             for (var action : actions) {
                 report("%s, %d of %d: %s".formatted(name, ++begun, actions.size(), action));
                 life.apply(action);

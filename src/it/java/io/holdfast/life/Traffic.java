@@ -57,20 +57,12 @@ final class Traffic implements AutoCloseable {
             workers.add(new Worker("send in " + group, List.of(group), false, () -> producer.send(queue)));
             workers.add(new Worker("receive in " + group, List.of(group), true, () -> consumer.receive(queue)));
         }
-        workers.forEach(worker -> worker.thread.start());
-    }
-
-    /** Adds the operations that 0.1.0-M3 lacks. */
-    void useNewFeatures() {
-        var producer = applications.getFirst();
-        var consumer = applications.getLast();
-        int first = workers.size();
         workers.add(new Worker("publish", Deployment.GROUPS, false, producer::publish));
         workers.add(new Worker("watch", Deployment.GROUPS, true, consumer::useWatch));
         for (var queue : Application.SUBSCRIPTIONS) {
             workers.add(new Worker("receive from " + queue, Deployment.GROUPS, true, () -> consumer.receive(queue)));
         }
-        workers.stream().skip(first).forEach(worker -> worker.thread.start());
+        workers.forEach(worker -> worker.thread.start());
     }
 
     void setPaused(boolean pause) {
