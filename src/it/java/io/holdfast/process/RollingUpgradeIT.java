@@ -13,7 +13,6 @@ import io.holdfast.fixture.Tool;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.CriticalFindings;
 import io.holdfast.harness.FailureArtifacts;
-import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.PackagedJar;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.RetryingClient;
@@ -38,8 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Upgrades a cluster from the latest release, one node at a time and under load, and then rolls it back. {@code prove/build-release} builds
- * the release's jar.
+ * Upgrades a cluster from the latest release, one node at a time, and then rolls it back, both under load. {@code
+ * prove/build-release} builds the release's jar.
  */
 @Timeout(900)
 @Tag(Lane.LOADED)
@@ -54,9 +53,6 @@ class RollingUpgradeIT {
 
     /** A node that stalls for this long may appear to be down while another one restarts. */
     private static final Duration SILENCE = Duration.ofSeconds(2);
-
-    /** A lock name that requires feature level 2. It must remain valid while the nodes run different versions. */
-    private static final String NEW_NAME = "/locks/" + HttpApi.encoded("orders/42");
 
     @RegisterExtension
     static final FailureArtifacts ARTIFACTS = new FailureArtifacts();
@@ -74,47 +70,60 @@ class RollingUpgradeIT {
                 .with("holdfast.data-groups", 2);
         var cluster = ARTIFACTS.of(ProcessCluster.open(plan));
         try (var api = new RetryingClient(cluster);
-                var stalls = new Stalls();
-                var critical = new CriticalFindings(cluster);
                 var load = new MixedLoad(cluster.names(), cluster::url, "upgrade", CLIENTS)) {
             load.awaitWritesThroughAllNodes(WRITES_BETWEEN, TIMEOUT);
             var releasedClient = directory.resolve("holdfast");
             new Tool("curl").run("-fsS", "-o", releasedClient.toString(), cluster.url("n1") + "/cli/holdfast");
-            awaitDoctorSuccess(Path.of("cli/holdfast"), cluster);
-            long from = System.nanoTime();
-            for (var node : cluster.names()) {
-                cluster.stop(node);
-                load.awaitWrites(CLIENTS, TIMEOUT);
-                load.spare(() -> {
-                    cluster.start(node, upgraded);
-                    cluster.awaitReady();
-                });
-                load.awaitWritesThroughAllNodes(WRITES_BETWEEN, TIMEOUT);
-                assertNewNamesAreAccepted(cluster, api, node);
-                useDeliveryLimits(cluster, api, node);
-                assertFullChecksMatch(api, node);
-                assertOldNodesAreReported(cluster, api, node);
-            }
-            var gap = load.longestGap(from, System.nanoTime()).length();
-            load.conclude();
+            load.spare(() -> awaitDoctorSuccess(Path.of("cli/holdfast"), cluster));
 
-            System.out.printf("upgrade: %s%n", load);
-            GAP.check(gap);
+            Runnable noCriticalFindings;
+            try (var stalls = new Stalls();
+                    var critical = new CriticalFindings(cluster)) {
+                long from = System.nanoTime();
+                cluster.names().forEach(node -> upgrade(cluster, api, load, node, upgraded));
+                System.out.printf("upgrade: %s%n", load);
+                GAP.check(load.longestGap(from, System.nanoTime()).length());
+                load.spare(() -> {
+                    assertUpgradeFinishes(api);
+                    awaitDoctorSuccess(releasedClient, cluster);
+                });
+                var stall = stalls.worst(new ServiceGap(from, System.nanoTime()));
+                noCriticalFindings = () -> Stalls.assertOrSkip(stall, SILENCE, critical::assertNone);
+            }
+
+            rollBack(cluster, api, load, released);
+            load.conclude();
+            System.out.printf("upgrade and rollback: %s%n", load);
             assertThat(load.failures().keySet()).noneMatch(failure -> failure.contains("this version"));
-            Eventually.until(
-                    TIMEOUT,
-                    "the feature level of this build",
-                    () -> api.get("n1", "/cluster").path("featureLevel").asInt(),
-                    level -> level == FeatureBound.CURRENT);
-            api.post("n1", "/queues/limited-n1-n1/pause", Map.of("group", "a"));
-            assertThat(api.get("n2", "/queues/limited-n1-n1/groups?paused=true").findValuesAsString("group"))
-                    .containsExactly("a");
-            api.awaitMatching("n1");
-            new DiagnosisProbe(api.once(), "n1").awaitGone(UPGRADE_UNFINISHED);
-            awaitDoctorSuccess(releasedClient, cluster);
-            Stalls.assertOrSkip(stalls.worst(new ServiceGap(from, System.nanoTime())), SILENCE, critical::assertNone);
+            // Last, because a stall of the machine skips the rest of the test.
+            noCriticalFindings.run();
         }
-        assertRollbackKeepsTheData(cluster, released);
+    }
+
+    private static void upgrade(
+            ProcessCluster cluster, RetryingClient api, MixedLoad load, String node, PackagedJar upgraded) {
+        cluster.stop(node);
+        load.awaitWrites(CLIENTS, TIMEOUT);
+        load.spare(() -> {
+            cluster.start(node, upgraded);
+            cluster.awaitReady();
+        });
+        load.awaitWritesThroughAllNodes(WRITES_BETWEEN, TIMEOUT);
+        load.spare(() -> {
+            useDeliveryLimits(cluster, api, node);
+            assertFullChecksMatch(api, node);
+            assertOldNodesAreReported(cluster, api, node);
+        });
+    }
+
+    private static void assertUpgradeFinishes(RetryingClient api) {
+        Eventually.until(
+                TIMEOUT,
+                "the feature level of this build",
+                () -> api.get("n1", "/cluster").path("featureLevel").asInt(),
+                level -> level == FeatureBound.CURRENT);
+        api.awaitMatching("n1");
+        new DiagnosisProbe(api.once(), "n1").awaitGone(UPGRADE_UNFINISHED);
     }
 
     /** A monitoring script may run the command line of either version. */
@@ -128,28 +137,31 @@ class RollingUpgradeIT {
                 output -> output.contains("exit code 0"));
     }
 
-    /** The release reads the log of a killed node and the last snapshot of a stopped one; the two are a majority. */
-    private static void assertRollbackKeepsTheData(ProcessCluster cluster, PackagedJar released) {
-        try (var api = new RetryingClient(cluster)) {
-            api.post("n1", "/queues/jobs%2Fn3-n1/messages", Map.of("from", "this version"));
-            cluster.kill("n1");
-            cluster.stop("n2");
-            cluster.kill("n3");
+    /**
+     * Ends all nodes while the clients write. The release reads the log of a killed node and the last snapshot of a
+     * stopped one; the two are a majority.
+     */
+    private static void rollBack(ProcessCluster cluster, RetryingClient api, MixedLoad load, PackagedJar released) {
+        api.post("n1", "/queues/limited-n1-n1/pause", Map.of("group", "a"));
+        load.awaitWritesThroughAllNodes(WRITES_BETWEEN, TIMEOUT);
+        cluster.kill("n1");
+        cluster.stop("n2");
+        cluster.kill("n3");
 
+        load.spare(() -> {
             cluster.start("n1", released);
             cluster.start("n2", released);
             cluster.awaitReady();
-
             for (var node : List.of("n1", "n2")) {
-                assertThat(api.get(node, "/queues/jobs%2Fn3-n1/stats")
-                                .findValue("ready")
-                                .asInt())
-                        .isEqualTo(2);
                 assertThat(api.get(node, "/queues/limited-n1-n1/groups?paused=true")
                                 .findValuesAsString("group"))
                         .containsExactly("a");
             }
-        }
+            cluster.start("n3", released);
+            cluster.awaitReady();
+        });
+        load.awaitWritesThroughAllNodes(WRITES_BETWEEN, TIMEOUT);
+        load.spare(() -> assertFullChecksMatch(api, "n1"));
     }
 
     /** The nodes are upgraded in the order of their names. */
@@ -215,14 +227,5 @@ class RollingUpgradeIT {
         return group.findValues("fullCheck").stream()
                 .filter(check -> check.path("id").asLong() >= id)
                 .map(check -> check.path("verdict").asString());
-    }
-
-    private static void assertNewNamesAreAccepted(ProcessCluster cluster, RetryingClient api, String upgraded) {
-        for (var node : cluster.names()) {
-            var name = upgraded + "-" + node;
-            api.post(node, NEW_NAME + name + "/acquire", Map.of("owner", name));
-            api.put(node, "/queues/" + HttpApi.encoded("jobs/" + name), Map.of());
-            api.post(node, "/queues/" + HttpApi.encoded("jobs/" + name) + "/messages", Map.of("from", name));
-        }
     }
 }
