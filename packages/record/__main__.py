@@ -12,6 +12,7 @@ import subprocess
 import sys
 import tempfile
 import zipfile
+from itertools import takewhile
 from pathlib import Path
 
 from cluster import record_data
@@ -19,6 +20,9 @@ from cluster import record_data
 JAR = Path("target/holdfast.jar")
 RELEASES = Path("src/test/resources/releases")
 COMMITS = RELEASES / "commits.txt"
+CHECKSUMS = RELEASES / "SHA256SUMS"
+BREAKS = RELEASES / "breaks.txt"
+CHART_VALUES = Path("src/test/resources/chart/released-values.yaml")
 
 
 def output_of(*command: str, cwd: str = ".") -> str:
@@ -66,8 +70,27 @@ def client_baselines() -> dict[Path, bytes]:
     return baselines
 
 
+def chart_defaults() -> bytes:
+    lines = Path("k8s/chart/values.yaml").read_text().splitlines()
+    values = [line for line in lines if line and not line.lstrip().startswith("#")]
+    header = "# The defaults of the latest release, which helm upgrade --reuse-values passes to newer templates."
+    return "".join(f"{line}\n" for line in (header, *values)).encode()
+
+
+def remove_previous_api() -> None:
+    """Removes the requests and the API document of the previous release, and the breaks of its APIs. Its data stays."""
+    previous = COMMITS.read_text().split()[-1]
+    requests, document = f"http-tests-{previous}", f"openapi-{previous}.json.gz"
+    shutil.rmtree(RELEASES / requests)
+    (RELEASES / document).unlink()
+    checksums = CHECKSUMS.read_text().splitlines(keepends=True)
+    CHECKSUMS.write_text("".join(line for line in checksums if requests not in line and document not in line))
+    header = takewhile(lambda line: line.startswith("#"), BREAKS.read_text().splitlines(keepends=True))
+    BREAKS.write_text("".join(header))
+
+
 def add_release(commit: str, files: Path) -> None:
-    with (RELEASES / "SHA256SUMS").open("a") as checksums:
+    with CHECKSUMS.open("a") as checksums:
         for file in sorted(filter(Path.is_file, files.rglob("*"))):
             name = file.relative_to(files)
             (RELEASES / name).parent.mkdir(exist_ok=True)
@@ -85,8 +108,9 @@ def main() -> None:
         files = Path(directory)
         record_data(JAR, commit, files)
         record_http_api(commit, files)
-        baselines = client_baselines()
+        baselines = client_baselines() | {CHART_VALUES: chart_defaults()}
         # The checkout changes only after all steps have succeeded.
+        remove_previous_api()
         add_release(commit, files)
         for path, content in baselines.items():
             path.write_bytes(content)

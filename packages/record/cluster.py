@@ -1,4 +1,4 @@
-"""Runs the scenarios on a new cluster, and archives its data in the layout that check.sh expects."""
+"""Runs the scenarios on a new cluster, and archives its data in the layout that ReleasedDataIT expects."""
 
 import os
 import shutil
@@ -62,5 +62,5 @@ def archive_as_if_killed(home: Path, file: Path) -> None:
 
 def archive(home: Path, file: Path) -> None:
     with tarfile.open(file, "w:gz", compresslevel=6) as tar:
-        for name in ("holdfast", "cli", "expected.tsv", ".holdfast/cluster", *(f"{node}/data" for node in NODES)):
+        for name in ("expected.tsv", ".holdfast/cluster", *(f"{node}/data" for node in NODES)):
             tar.add(home / name, name)

@@ -25,7 +25,7 @@ def compact(value: object) -> str:
 
 
 class Expectation:
-    """A row of expected.tsv. Its methods add conditions on the response, in the notation of check.sh."""
+    """A row of expected.tsv. Its methods add conditions on the response, in the notation of StoredExpectation."""
 
     def __init__(self, *cells: str) -> None:
         self.cells = list(cells)

@@ -9,6 +9,8 @@ from uuid import uuid4
 import pytest
 from public_api import PROJECT, describe
 
+BREAKS = PROJECT.parents[1] / "src/test/resources/releases/breaks.txt"
+
 
 @pytest.fixture
 def copy(tmp_path: Path) -> Path:
@@ -33,8 +35,28 @@ def broken_statements(project: Path) -> set[str]:
     return set((PROJECT / "tests/released-api.txt").read_text().splitlines()) - describe(project, package)
 
 
-def test_released_api_is_intact() -> None:
-    assert broken_statements(PROJECT) == set()
+def require_listed(broken: set[str], breaks: str) -> None:
+    found = {f"python: {statement}" for statement in broken}
+    listed = {line.strip() for line in breaks.splitlines() if line.strip().startswith("python: ")}
+    if unlisted := sorted(found - listed):
+        advice = f"If these breaks are deliberate, add them below their upgrade step in {BREAKS}:"
+        pytest.fail("\n".join([advice, *unlisted]), pytrace=False)
+    if obsolete := sorted(listed - found):
+        advice = f"These entries match no difference; remove them from {BREAKS}:"
+        pytest.fail("\n".join([advice, *obsolete]), pytrace=False)
+
+
+def test_released_api_has_only_the_listed_breaks() -> None:
+    require_listed(broken_statements(PROJECT), BREAKS.read_text())
+
+
+def test_break_passes_only_if_it_is_listed() -> None:
+    entry = "python: export Topic: Topic"
+    require_listed({"export Topic: Topic"}, f"step: Use queues\n{entry}\ntypescript: export value Topic\n")
+    with pytest.raises(pytest.fail.Exception, match=f"add them .*\n{entry}$"):
+        require_listed({"export Topic: Topic"}, "")
+    with pytest.raises(pytest.fail.Exception, match=f"remove them .*\n{entry}$"):
+        require_listed(set(), entry)
 
 
 @pytest.mark.parametrize(
@@ -63,7 +85,7 @@ def test_incompatible_change_is_detected(copy: Path, file: str, old: str, new: s
 
 def test_renamed_package_is_detected(copy: Path) -> None:
     (copy / "src/holdfast_client").rename(copy / "src/other")
-    assert broken_statements(copy) == {"typed package holdfast_client"}
+    assert broken_statements(copy) == broken_statements(PROJECT) | {"typed package holdfast_client"}
 
 
 def test_additions_and_internal_changes_pass(copy: Path) -> None:
@@ -71,4 +93,4 @@ def test_additions_and_internal_changes_pass(copy: Path) -> None:
     edit(copy, "_client.py", "    def queue", "    def ping(self) -> None: ...\n    def queue")
     edit(copy, "_cache.py", "jitter: int", "jitter: int | str\n    region: str")
     edit(copy, "_grants.py", "claim: Claim, timeout", "claim: Claim, retries: int, timeout")
-    assert broken_statements(copy) == set()
+    assert broken_statements(copy) == broken_statements(PROJECT)

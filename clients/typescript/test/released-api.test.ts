@@ -8,6 +8,9 @@ import { describe, PROJECT } from "./public-api.js";
 
 type Edit = [file: string, from: string, to: string];
 
+const BREAKS = join(PROJECT, "../../src/test/resources/releases/breaks.txt");
+const brokenToday = await brokenStatements(PROJECT);
+
 async function brokenStatements(directory: string): Promise<string[]> {
   const current = await describe(directory);
   const released = readFileSync(join(PROJECT, "test/released-api.txt"), "utf8").trim().split("\n");
@@ -29,8 +32,25 @@ async function brokenBy(edits: Edit[]): Promise<string[]> {
   }
 }
 
-test("the released API is intact", async () => {
-  assert.deepEqual(await brokenStatements(PROJECT), []);
+function requireListed(broken: string[], breaks: string): void {
+  const found = broken.map((statement) => `typescript: ${statement}`);
+  const lines = breaks.split("\n").map((line) => line.trim());
+  const listed = lines.filter((line) => line.startsWith("typescript: "));
+  const unlisted = found.filter((line) => !listed.includes(line)).join("\n");
+  const obsolete = listed.filter((line) => !found.includes(line)).join("\n");
+  assert(!unlisted, `If these breaks are deliberate, add them below their upgrade step in ${BREAKS}:\n${unlisted}`);
+  assert(!obsolete, `These entries match no difference; remove them from ${BREAKS}:\n${obsolete}`);
+}
+
+test("the released API has only the listed breaks", () => {
+  requireListed(brokenToday, readFileSync(BREAKS, "utf8"));
+});
+
+test("a break passes only if it is listed", () => {
+  const entry = "typescript: export value Topic";
+  requireListed(["export value Topic"], `step: Use queues\n${entry}\npython: export Topic: Topic\n`);
+  assert.throws(() => requireListed(["export value Topic"], ""), new RegExp(`add them .*\n${entry}`));
+  assert.throws(() => requireListed([], entry), new RegExp(`remove them .*\n${entry}`));
 });
 
 test("incompatible changes are detected", async () => {
@@ -64,5 +84,5 @@ test("additions and internal changes pass", async () => {
     ["dist/grants.d.ts", "claim: Claim, timeout: number", "claim: Claim"],
     ["dist/grants.d.ts", "requireHeld", "check"],
   ]);
-  assert.deepEqual(broken, []);
+  assert.deepEqual(broken, brokenToday);
 });

@@ -9,6 +9,7 @@ import io.holdfast.fixture.Tool;
 import io.holdfast.harness.CustomizedCluster;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.testing.Eventually;
+import io.holdfast.workload.LoadThrottle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,10 +55,10 @@ class CustomizedClusterIT {
     @TestFactory
     @Order(1)
     Stream<DynamicTest> httpExamplesReturnTheExpectedResponses(@TempDir Path copies) throws IOException {
-        try (var files = Files.list(Path.of("http-tests"))) {
-            return files.sorted().toList().stream()
-                    .map(file -> DynamicTest.dynamicTest(file.toString(), () -> run(file, copies)));
-        }
+        // The story repeats requests of the other files, and restarts a node.
+        return ReleasedVersion.list(HttpFileTests.FOLDER, "*.http").stream()
+                .filter(file -> LoadThrottle.THOROUGH || !file.endsWith(HttpFileTests.STORY))
+                .map(file -> DynamicTest.dynamicTest(file.toString(), () -> run(file, copies)));
     }
 
     private static void run(Path original, Path copies) throws Exception {

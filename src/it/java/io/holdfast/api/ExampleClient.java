@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,6 +23,7 @@ public final class ExampleClient implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(75);
     private static final Pattern REFERENCE = Pattern.compile("\\{\\{\\s*([^{}]+?)\\s*}}");
+    private static final Pattern COMPARISON = Pattern.compile("(\\S+) (==|!=) (\\d+)");
 
     private final HttpClient following =
             HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NORMAL).build();
@@ -29,11 +31,14 @@ public final class ExampleClient implements AutoCloseable {
             HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NEVER).build();
     private final Map<String, String> variables = new HashMap<>();
     private final Map<String, Answer> named = new HashMap<>();
+    private final HttpFile file;
     private String key = "";
     private @Nullable ApiAnswers contract;
+    private @Nullable Breaks breaks;
 
     /** Creates a client for a file's examples; the given variables override those that the file declares. */
     public ExampleClient(HttpFile file, Map<String, String> given) {
+        this.file = file;
         variables.putAll(given);
         file.variables().forEach((name, value) -> variables.put(name, substitute(given.getOrDefault(name, value))));
     }
@@ -44,14 +49,65 @@ public final class ExampleClient implements AutoCloseable {
         return this;
     }
 
-    /** Validates subsequent responses against the OpenAPI document, if one is given. */
-    ExampleClient under(@Nullable ApiAnswers promised) {
+    /** Validates subsequent responses against the OpenAPI document. */
+    ExampleClient under(ApiAnswers promised) {
         contract = promised;
         return this;
     }
 
-    /** Sends an example, and returns its failed expectations. */
+    /** Requires that exactly the listed expectations fail from now on. */
+    ExampleClient permitting(Breaks listed) {
+        breaks = listed;
+        return this;
+    }
+
+    /** Sends an example unless it is disabled, and returns its failures. */
     public List<String> run(HttpExample example) throws IOException, InterruptedException {
+        var wrong = new ArrayList<String>();
+        var failed = new ArrayList<Expectation>();
+        var details = new ArrayList<String>();
+        try {
+            if (!isDisabled(example)) {
+                var answer = send(example);
+                for (var expectation : example.expectations()) {
+                    expectation.violatedBy(answer, this::substitute).ifPresent(violation -> {
+                        failed.add(expectation);
+                        details.add(violation);
+                    });
+                }
+                wrong.addAll(contractViolations(example, answer));
+                details.add("the answer was %d %s"
+                        .formatted(answer.status(), answer.response().body()));
+            }
+        } catch (NoSuchElementException missing) {
+            // An earlier response lacks a value that this example uses.
+            failed.addAll(example.expectations());
+            details.add(missing.getMessage());
+        }
+        if (breaks != null) {
+            wrong.addAll(breaks.mismatches(
+                    file.breakPrefix(example),
+                    failed.stream().map(Expectation::text).toList()));
+        }
+        if (!wrong.isEmpty() || (breaks == null && !failed.isEmpty())) {
+            wrong.addAll(details);
+        }
+        return wrong;
+    }
+
+    private boolean isDisabled(HttpExample example) {
+        if (example.disabled().isEmpty()) {
+            return false;
+        }
+        var comparison = COMPARISON.matcher(example.disabled());
+        if (!comparison.matches()) {
+            throw new IllegalArgumentException("@disabled must compare a value with a number: " + example.disabled());
+        }
+        return valueOf(comparison.group(1)).equals(comparison.group(3))
+                == comparison.group(2).equals("==");
+    }
+
+    private Answer send(HttpExample example) throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(URI.create(substitute(example.url())))
                 .timeout(TIMEOUT)
                 .method(example.method(), BodyPublishers.ofString(substitute(example.body())));
@@ -64,24 +120,19 @@ public final class ExampleClient implements AutoCloseable {
         if (!example.name().isEmpty()) {
             named.put(example.name(), answer);
         }
-        var wrong = new ArrayList<String>();
-        for (var expectation : example.expectations()) {
-            expectation.violatedBy(answer, this::substitute).ifPresent(wrong::add);
-        }
-        if (contract != null) {
-            var response = answer.response();
-            wrong.addAll(contract.violations(
-                    example.method(),
-                    response.uri().getRawPath(),
-                    answer.status(),
-                    response.headers().map(),
-                    response.body()));
-        }
-        if (!wrong.isEmpty()) {
-            wrong.add("the answer was %d %s"
-                    .formatted(answer.status(), answer.response().body()));
-        }
-        return wrong;
+        return answer;
+    }
+
+    private List<String> contractViolations(HttpExample example, Answer answer) {
+        var response = answer.response();
+        return contract == null
+                ? List.of()
+                : contract.violations(
+                        example.method(),
+                        response.uri().getRawPath(),
+                        answer.status(),
+                        response.headers().map(),
+                        response.body());
     }
 
     private String substitute(String text) {
@@ -103,9 +154,9 @@ public final class ExampleClient implements AutoCloseable {
             String path = reference.substring(dot + 1).replaceFirst("^response\\.body\\.", "");
             return named.get(reference.substring(0, dot))
                     .text(path)
-                    .orElseThrow(() -> new IllegalArgumentException("{{" + reference + "}} is not in the response"));
+                    .orElseThrow(() -> new NoSuchElementException("{{" + reference + "}} is not in the response"));
         }
-        throw new IllegalArgumentException("{{" + reference + "}} is undefined");
+        throw new NoSuchElementException("{{" + reference + "}} is undefined");
     }
 
     @Override

@@ -19,12 +19,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.OS;
 import org.springframework.util.FileSystemUtils;
 
@@ -105,6 +105,7 @@ class GeneratedClientsIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
     void generatedTypeScriptClientsWorkAgainstAFollower() throws Exception {
         assumeTrue(isRequired() || new Tool("npm").isInstalled(), "no npm is installed");
         var home = Files.createDirectories(HOME.resolve("typescript")).toAbsolutePath();
@@ -127,14 +128,13 @@ class GeneratedClientsIT {
 
     /** Runs the command of the manual. */
     @Test
-    void goClientOfThePreviousReleaseWorksAgainstAFollower() throws Exception {
+    void goClientOfTheLatestReleaseWorksAgainstAFollower() throws Exception {
         new Tool("go").isNeeded();
         assumeTrue(
                 "required".equals(System.getProperty("holdfast.validator")) || Files.exists(VALIDATOR),
                 "there is no " + VALIDATOR + "; .ci/run tools fetches it");
         var home = emptied("go");
-        var release = ReleasedVersion.COMMITS.getLast();
-        try (var document = new GZIPInputStream(Files.newInputStream(ReleasedVersion.document(release)))) {
+        try (var document = ReleasedVersion.document()) {
             Files.copy(document, home.resolve("openapi.json"));
         }
         Files.copy(GENERATOR, home.resolve(GENERATOR.getFileName()));

@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -128,9 +129,49 @@ class HttpFileTest {
                 .withMessage("a.http:2: cannot read: FETCH somewhere");
     }
 
+    @Test
+    void exampleIsOmittedWhileItsConditionHolds() throws Exception {
+        var failing = TWO_REQUESTS.replace("/echo/17/alice", "/other");
+
+        assertThat(run(failing.replace("@after ./holdfast stop n1", "@disabled acquire.holders.length == 1")))
+                .isEmpty();
+        assertThat(run(failing.replace("@after ./holdfast stop n1", "@disabled acquire.holders.length != 1")))
+                .isNotEmpty();
+    }
+
+    @Test
+    void changedResponsePassesOnlyIfItIsListed() throws Exception {
+        var released = TWO_REQUESTS.replace("status == 200", "status == 201");
+        var entry = "request: a.http:7 Take it ?? status == 201";
+
+        assertThat(run(released, client -> client.permitting(Breaks.parse(""))))
+                .first()
+                .asString()
+                .contains("add them", entry);
+        assertThat(run(released, client -> client.permitting(Breaks.parse(entry))))
+                .isEmpty();
+        assertThat(run(TWO_REQUESTS, client -> client.permitting(Breaks.parse(entry))))
+                .first()
+                .asString()
+                .contains("remove them", entry);
+    }
+
+    @Test
+    void exampleThatNeedsARemovedFieldCanBeListed() throws Exception {
+        var released = TWO_REQUESTS.replace("acquire.token", "acquire.fence");
+        var breaks = Breaks.parse("request: a.http:24 Use its token ?? body path == /echo/17/alice");
+
+        assertThat(run(released)).containsExactly("{{acquire.fence}} is not in the response");
+        assertThat(run(released, client -> client.permitting(breaks))).isEmpty();
+    }
+
     private List<String> run(String text) throws Exception {
+        return run(text, UnaryOperator.identity());
+    }
+
+    private List<String> run(String text, UnaryOperator<ExampleClient> setup) throws Exception {
         var file = HttpFile.parse(Path.of("a.http"), text.lines().toList());
-        try (var client = new ExampleClient(file, Map.of("host", url()))) {
+        try (var client = setup.apply(new ExampleClient(file, Map.of("host", url())))) {
             for (var example : file.examples()) {
                 var wrong = client.run(example);
                 if (!wrong.isEmpty()) {

@@ -4,26 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Launcher;
 import io.holdfast.fixture.SharedCluster;
-import io.holdfast.web.ApiAnswers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
 
 /**
- * Turns a folder of request files into tests: sends each request to a three-node cluster in order, and checks its
+ * Turns request files into tests: sends each request to a three-node cluster in order, and checks its
  * response.
  */
 final class HttpFileTests {
+
+    static final Path FOLDER = Path.of("http-tests");
+    static final String STORY = "story.http";
 
     private static final Duration RETRY_LIMIT = Duration.ofSeconds(30);
     private static final long POLL_MILLIS = 200;
@@ -33,47 +33,32 @@ final class HttpFileTests {
     private static final Pattern LOCAL_VIEW = Pattern.compile("/(?:cluster|events|actuator|manage|readyz)\\b");
 
     private final Launcher launcher;
-    private final Corrections corrections;
-    private @Nullable ApiAnswers contract;
+    private final UnaryOperator<ExampleClient> setup;
 
-    HttpFileTests(Launcher launcher, Corrections corrections) {
+    /** @param setup configures the client of each file */
+    HttpFileTests(Launcher launcher, UnaryOperator<ExampleClient> setup) {
         this.launcher = launcher;
-        this.corrections = corrections;
+        this.setup = setup;
     }
 
-    /** Validates all subsequent responses against the OpenAPI document. */
-    HttpFileTests under(ApiAnswers promised) {
-        contract = promised;
-        return this;
-    }
-
-    List<DynamicContainer> of(Path folder) throws IOException {
-        return of(folder, _ -> true);
-    }
-
-    List<DynamicContainer> of(Path folder, Predicate<Path> isWanted) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(path -> path.toString().endsWith(".http"))
-                    .filter(isWanted)
-                    .sorted()
-                    .map(this::container)
-                    .toList();
-        }
+    /** The story runs last, because leaders still move after it has restarted a node. */
+    List<DynamicContainer> of(List<Path> files) {
+        return files.stream()
+                .sorted(Comparator.comparing(file -> file.endsWith(STORY)))
+                .map(this::container)
+                .toList();
     }
 
     private DynamicContainer container(Path path) {
         try {
-            var name = path.getFileName().toString();
             var file = HttpFile.read(path);
             var variables = Map.of("n1", node(1), "n2", node(2), "n3", node(3), "run", nameSuffix(path));
-            var client = new ExampleClient(file, variables).under(contract);
+            var client = setup.apply(new ExampleClient(file, variables));
             return DynamicContainer.dynamicContainer(
-                    name,
+                    path.getFileName().toString(),
                     file.examples().stream()
-                            .map(example -> test(
-                                    client,
-                                    corrections.apply(name + ": " + example.title(), example),
-                                    example.equals(file.examples().getFirst()))));
+                            .map(example -> test(client, example))
+                            .onClose(client::close));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -81,18 +66,15 @@ final class HttpFileTests {
 
     /**
      * Replaces the timestamp in resource names with a fixed number for each file. Names determine placement, and some
-     * examples expect their keys to be in different partitions.
+     * examples expect their keys to be in different data groups.
      */
     static String nameSuffix(Path file) {
         var folderAndName = file.getParent().getFileName() + "/" + file.getFileName();
         return Integer.toUnsignedString(folderAndName.hashCode());
     }
 
-    private DynamicTest test(ExampleClient client, HttpExample example, boolean isFirst) {
+    private DynamicTest test(ExampleClient client, HttpExample example) {
         return DynamicTest.dynamicTest(example.title(), () -> {
-            if (isFirst) {
-                SharedCluster.awaitStable(); // the previous file may have restarted a node
-            }
             assertThat(example.expectations())
                     .as("every example must have an expectation")
                     .isNotEmpty();

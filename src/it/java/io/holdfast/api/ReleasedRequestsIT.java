@@ -1,12 +1,11 @@
 package io.holdfast.api;
 
-import static org.assertj.core.api.Assertions.contentOf;
-
 import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.SharedCluster;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.Order;
@@ -15,25 +14,25 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/**
- * Replays the requests of each released version and expects the same responses, except where that version had a bug.
- */
+/** Replays the requests of the latest release, and expects the same responses except for the listed {@link Breaks}. */
 @DisabledOnOs(OS.WINDOWS)
 @Order(SharedCluster.LAST)
 @Tag(Lane.INTERFACES)
 class ReleasedRequestsIT {
 
     @TestFactory
-    List<DynamicContainer> requestsOfAReleasedVersionReturnTheExpectedResponses() throws IOException {
-        var releases = new ArrayList<DynamicContainer>();
-        // Most files are identical in several releases. Corrections depend only on the name of a file.
-        var seen = new HashSet<String>();
-        for (var commit : ReleasedVersion.COMMITS) {
-            var folder = ReleasedVersion.requests(commit);
-            var files = new HttpFileTests(SharedCluster.launcher(), Corrections.read())
-                    .of(folder, file -> seen.add(file.getFileName() + contentOf(file.toFile())));
-            releases.add(DynamicContainer.dynamicContainer(commit, files));
+    List<DynamicContainer> requestsOfTheLatestReleaseReturnTheExpectedResponses() throws IOException {
+        var breaks = Breaks.read();
+        var files = new ArrayList<Path>();
+        for (var file : ReleasedVersion.list(ReleasedVersion.requests(), "*.http")) {
+            // HttpFilesIT runs the files that have not changed.
+            var today = HttpFileTests.FOLDER.resolve(file.getFileName());
+            if (Files.notExists(today)
+                    || Files.mismatch(file, today) >= 0
+                    || !breaks.listed("request: " + file.getFileName()).isEmpty()) {
+                files.add(file);
+            }
         }
-        return releases;
+        return new HttpFileTests(SharedCluster.launcher(), client -> client.permitting(breaks)).of(files);
     }
 }

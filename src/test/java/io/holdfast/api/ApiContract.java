@@ -9,7 +9,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * The contract of an OpenAPI document, one line per element: {@code acquireLock: answer field token}. Schema
- * references are resolved, because schema names and structure do not affect the wire format.
+ * references are resolved, because the structure of schemas does not affect the wire format. Generated clients have
+ * a type for each component and a class for each tag, so these names are elements too.
  */
 final class ApiContract {
 
@@ -33,12 +34,18 @@ final class ApiContract {
                         method.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey(), method.getValue());
             }
         }
+        for (var kind : document.path("components").properties()) {
+            kind.getValue()
+                    .propertyNames()
+                    .forEach(name -> contract.lines.add("components: " + kind.getKey() + "/" + name));
+        }
         return contract.lines;
     }
 
     private void addOperation(String address, JsonNode operation) {
         var id = operation.path("operationId").asString() + ": ";
         lines.add(id + address);
+        lines.add(id + "tags " + operation.path("tags"));
         for (var parameter : operation.path("parameters")) {
             var resolved = resolve(parameter);
             lines.add(id + resolved.path("in").asString() + " parameter "

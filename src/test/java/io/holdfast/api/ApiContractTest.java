@@ -12,6 +12,7 @@ class ApiContractTest {
         var document = JsonMapper.shared().readTree("""
                 {"paths": {"/locks/{name}": {"post": {
                   "operationId": "acquire",
+                  "tags": ["Locks"],
                   "parameters": [{"in": "path", "name": "name"}, {"in": "query", "name": "poll"}],
                   "requestBody": {"content": {"application/json": {"schema": {"$ref": "#/components/schemas/Request"}}}},
                   "responses": {
@@ -31,6 +32,7 @@ class ApiContractTest {
         assertThat(ApiContract.of(document))
                 .containsExactlyInAnyOrder(
                         "acquire: POST /locks/{name}",
+                        "acquire: tags [\"Locks\"]",
                         "acquire: path parameter name",
                         "acquire: query parameter poll",
                         "acquire: request type application/json",
@@ -43,6 +45,8 @@ class ApiContractTest {
                         "acquire: answer field holders",
                         "acquire: answer field holders[].owner",
                         "acquire: code lock-held with status 409",
-                        "acquire: code deadlock with status 409");
+                        "acquire: code deadlock with status 409",
+                        "components: schemas/Request",
+                        "components: schemas/Holder");
     }
 }

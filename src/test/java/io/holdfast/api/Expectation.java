@@ -1,8 +1,11 @@
 package io.holdfast.api;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * An assertion on a response: {@code ?? status == 200}, {@code ?? header Holdfast-Node exists}, {@code ?? body
@@ -23,6 +26,13 @@ record Expectation(int line, String subject, String path, String predicate, Stri
 
     private static String orEmpty(String group) {
         return group == null ? "" : group;
+    }
+
+    /** Returns this expectation as it is written after {@code ??}. */
+    String text() {
+        return Stream.of(subject, path, predicate, value)
+                .filter(part -> !part.isEmpty())
+                .collect(joining(" "));
     }
 
     /** Describes the mismatch, if any. */

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 /**
  * Parses the subset of the httpyac format that {@code http-tests} uses: requests separated by {@code ###}, variables
  * ({@code @lock = demo}), names ({@code # @name acquire}), {@code # @no-redirect}, commands to run first
- * ({@code # @after ./holdfast stop n1}), and expectations ({@code ?? status == 200}).
+ * ({@code # @after ./holdfast stop n1}), conditions ({@code # @disabled cluster.groups.length == 2}), and expectations
+ * ({@code ?? status == 200}).
  */
 public record HttpFile(Path path, Map<String, String> variables, List<HttpExample> examples) {
 
@@ -41,9 +42,15 @@ public record HttpFile(Path path, Map<String, String> variables, List<HttpExampl
         return file;
     }
 
+    /** Returns how the entries of {@link Breaks} for an example begin. They continue with one of its expectations. */
+    String breakPrefix(HttpExample example) {
+        return "request: %s:%d %s ?? ".formatted(path.getFileName(), example.line(), example.title());
+    }
+
     private void readSection(String title, List<String> lines, int firstLine) {
         String name = "";
         String after = "";
+        String disabled = "";
         boolean followsRedirects = true;
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i).strip();
@@ -56,12 +63,13 @@ public record HttpFile(Path path, Map<String, String> variables, List<HttpExampl
                 switch (directive.group(1)) {
                     case "name" -> name = directive.group(2);
                     case "after" -> after = directive.group(2);
+                    case "disabled" -> disabled = directive.group(2);
                     case "no-redirect" -> followsRedirects = false;
                     default -> throw unreadable(firstLine + i, line);
                 }
             } else if (request.matches()) {
                 examples.add(readRequest(
-                        new Head(title, name, after, firstLine + i, request, followsRedirects),
+                        new Head(title, name, after, disabled, firstLine + i, request, followsRedirects),
                         lines.subList(i + 1, lines.size())));
                 return;
             } else if (!line.isEmpty() && !line.startsWith("#") && !line.startsWith("//")) {
@@ -99,6 +107,7 @@ public record HttpFile(Path path, Map<String, String> variables, List<HttpExampl
                 head.title,
                 head.name,
                 head.after,
+                head.disabled,
                 head.line,
                 head.request.group(1),
                 url.toString(),
@@ -114,5 +123,11 @@ public record HttpFile(Path path, Map<String, String> variables, List<HttpExampl
 
     /** The part of an example before the headers. */
     private record Head(
-            String title, String name, String after, int line, MatchResult request, boolean followsRedirects) {}
+            String title,
+            String name,
+            String after,
+            String disabled,
+            int line,
+            MatchResult request,
+            boolean followsRedirects) {}
 }

@@ -2,85 +2,87 @@ package io.holdfast.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.api.Corrections.Correction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.zip.GZIPInputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.FieldSource;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Checks that the API still offers everything in the OpenAPI document of a released version. */
+/** Checks that the APIs differ from the latest release only by the listed {@link Breaks}. */
 class ReleasedApiTest {
 
-    private static final String FILE = "openapi.json";
-    private static final String ANY = FILE + ": any operation";
+    private static final Pattern JAPICMP = Pattern.compile("(?s)japicmp-maven-plugin</artifactId>.*?</plugin>");
+    private static final Pattern EXCLUSION = Pattern.compile("<exclude>([^<]*)</exclude>");
 
-    @ParameterizedTest
-    @FieldSource("io.holdfast.api.ReleasedVersion#COMMITS")
-    void noReleasedApiElementWasRemoved(String commit) throws IOException {
-        var released = ApiContract.of(releasedDocument(commit));
-        var today = ApiContract.of(JsonMapper.shared().readTree(Files.readString(Path.of("docs", FILE))));
-        var missing = new TreeSet<>(released);
-        missing.removeAll(today);
-        for (var correction : Corrections.read().under(FILE)) {
-            missing.removeIf(line -> isOf(correction, line, correction.before()) && hasNow(correction, line, today));
-        }
-
-        assertThat(released).hasSizeGreaterThan(2_000);
-        assertThat(missing).as("a program may use this").isEmpty();
-    }
-
-    /** Programs with generated TypeScript types refer to components by name. */
     @Test
-    void releasedComponentsKeepTheirNames() throws IOException {
-        var today = JsonMapper.shared()
-                .readTree(Files.readString(Path.of("docs", FILE)))
-                .path("components");
-
-        releasedDocument(ReleasedVersion.LATEST)
-                .path("components")
-                .forEachEntry((kind, released) ->
-                        assertThat(today.path(kind).propertyNames()).as(kind).containsAll(released.propertyNames()));
+    void everyBreakHasAnUpgradeStep() throws IOException {
+        assertThat(Breaks.read().withoutStepIn(Files.readString(Path.of("CHANGELOG.md"))))
+                .as("entries of %s whose step is not under \"Before you upgrade\" in CHANGELOG.md", Breaks.FILE)
+                .isEmpty();
     }
 
-    /** Generated clients have a class for each tag. */
     @Test
-    void releasedOperationsKeepTheirTags() throws IOException {
-        var today = JsonMapper.shared()
-                .readTree(Files.readString(Path.of("docs", FILE)))
-                .path("paths");
-        for (var path : releasedDocument(ReleasedVersion.LATEST).path("paths").properties()) {
-            path.getValue()
-                    .forEachEntry((method, released) -> assertThat(
-                                    today.path(path.getKey()).path(method).path("tags"))
-                            .as("%s %s", method, path.getKey())
-                            .isEqualTo(released.path("tags")));
+    void elementsThatTheDocumentHasLostAreListed() throws IOException {
+        var today = ApiContract.of(JsonMapper.shared().readTree(Path.of("docs", "openapi.json")));
+        try (var document = ReleasedVersion.document()) {
+            var released = ApiContract.of(JsonMapper.shared().readTree(document));
+            var lost = released.stream().filter(line -> !today.contains(line)).toList();
+
+            assertThat(released).hasSizeGreaterThan(2_000);
+            assertThat(Breaks.read().mismatches("openapi: ", lost)).isEmpty();
         }
     }
 
-    private static boolean hasNow(Correction correction, String line, Set<String> today) {
-        return correction.now().equals(Corrections.NOTHING) || today.contains(operation(line) + correction.now());
-    }
-
-    private static boolean isOf(Correction correction, String line, String text) {
-        return line.equals(operation(line) + text)
-                && (correction.request().equals(ANY)
-                        || (FILE + ": " + operation(line)).equals(correction.request() + ": "));
-    }
-
-    private static String operation(String line) {
-        return line.substring(0, line.indexOf(": ") + 2);
-    }
-
-    private static JsonNode releasedDocument(String commit) throws IOException {
-        try (var stream = new GZIPInputStream(Files.newInputStream(ReleasedVersion.document(commit)))) {
-            return JsonMapper.shared().readTree(stream);
+    /** The build of the Java clients fails for any break that is not excluded. */
+    @Test
+    void exclusionsOfJapicmpAreListed() throws IOException {
+        var exclusions = new ArrayList<String>();
+        try (var poms = Files.find(Path.of("clients", "java"), 3, (file, _) -> file.endsWith("pom.xml"))) {
+            for (var pom : poms.toList()) {
+                exclusions.addAll(exclusions(Files.readString(pom)));
+            }
         }
+
+        assertThat(Breaks.read().mismatches("java: ", exclusions)).isEmpty();
+    }
+
+    @Test
+    void exclusionsOfOtherPluginsAreIgnored() {
+        var pom = """
+                <plugin>
+                  <artifactId>japicmp-maven-plugin</artifactId>
+                  <excludes><exclude>a.Gone</exclude><exclude> a.Lock#take(int) </exclude></excludes>
+                </plugin>
+                <plugin>
+                  <artifactId>maven-surefire-plugin</artifactId>
+                  <excludes><exclude>SlowTest</exclude></excludes>
+                </plugin>""";
+
+        assertThat(exclusions(pom)).containsExactly("a.Gone", "a.Lock#take(int)");
+    }
+
+    private static List<String> exclusions(String pom) {
+        return JAPICMP.matcher(pom)
+                .results()
+                .flatMap(plugin -> EXCLUSION.matcher(plugin.group()).results())
+                .map(exclusion -> exclusion.group(1).strip())
+                .toList();
+    }
+
+    /** {@code ReleasedRequestsIT} compares the entries of each request with its response, and so misses any others. */
+    @Test
+    void listedRequestsWereReleased() throws IOException {
+        var unknown = Breaks.read().listed("request: ");
+        for (var path : ReleasedVersion.list(ReleasedVersion.requests(), "*.http")) {
+            var file = HttpFile.read(path);
+            file.examples().forEach(example -> unknown.removeIf(line -> line.startsWith(file.breakPrefix(example))));
+        }
+
+        assertThat(unknown)
+                .as("entries of %s that name no released request", Breaks.FILE)
+                .isEmpty();
     }
 }

@@ -1,40 +1,37 @@
 package io.holdfast.api;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.StreamSupport;
+import java.util.zip.GZIPInputStream;
 
-/** The fixtures of the released versions: data directories, backups, requests with responses, API documents. */
+/** The recorded files: the requests and the API document of the latest release, and the data of every version. */
 final class ReleasedVersion {
 
-    private static final Path FOLDER = Path.of("src", "test", "resources", "releases");
-
-    /** The commits of 0.1.0-M1 and the releases after it, which name the files. */
-    static final List<String> COMMITS = readCommits();
-
-    static final String LATEST = COMMITS.getLast();
+    static final Path FOLDER = Path.of("src", "test", "resources", "releases");
 
     private ReleasedVersion() {}
 
-    private static List<String> readCommits() {
-        try {
-            return Files.readAllLines(FOLDER.resolve("commits.txt"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    /** The recorded commits, from the oldest to the latest release. */
+    static List<String> commits() throws IOException {
+        return Files.readAllLines(FOLDER.resolve("commits.txt"));
+    }
+
+    static Path requests() throws IOException {
+        return FOLDER.resolve("http-tests-" + commits().getLast());
+    }
+
+    static InputStream document() throws IOException {
+        return new GZIPInputStream(
+                Files.newInputStream(FOLDER.resolve("openapi-" + commits().getLast() + ".json.gz")));
+    }
+
+    static List<Path> list(Path folder, String glob) throws IOException {
+        try (var files = Files.newDirectoryStream(folder, glob)) {
+            return StreamSupport.stream(files.spliterator(), false).sorted().toList();
         }
-    }
-
-    static Path requests(String commit) {
-        return file(Path.of("http-tests-" + commit));
-    }
-
-    static Path document(String commit) {
-        return file(Path.of("openapi-" + commit + ".json.gz"));
-    }
-
-    static Path file(Path name) {
-        return FOLDER.resolve(name);
     }
 }
