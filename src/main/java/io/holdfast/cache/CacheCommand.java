@@ -170,7 +170,7 @@ public sealed interface CacheCommand extends Command {
 
     /**
      * Releases a fill lease before it expires. The leader ends the lease, and the log wakes the clients on all nodes
-     * that wait for the entry. Release 0.1.0-M1 does not support this command.
+     * that wait for the entry. Nodes of feature level 1 do not support this command.
      */
     record ReturnFill(CacheKey key, FillLease fill) implements OfEntry, FeatureBound {
 

@@ -8,7 +8,7 @@ package io.holdfast.core;
  */
 public interface FeatureBound {
 
-    /** The feature level of release 0.1.0-M1. */
+    /** The lowest feature level. */
     int FIRST = 1;
 
     /** The level that allows arbitrary text in names, and a minimum hold when a lock is extended. */

@@ -26,7 +26,7 @@ public final class NameSyntax {
     }
 
     /**
-     * The level that a node needs to read the name, see {@link FeatureBound}: release 0.1.0-M1 accepted only ASCII
+     * The level that a node needs to read the name, see {@link FeatureBound}: level 1 allows only ASCII
      * letters, digits and {@code . _ - :}.
      */
     public static int featureLevel(String name) {

@@ -123,7 +123,7 @@ public sealed interface LockCommand extends Command {
 
     /**
      * Extends holds, and keeps their locks unavailable to others for at least this long from now, even if they are
-     * released earlier. Release 0.1.0-M1 does not support this command.
+     * released earlier. Nodes of feature level 1 do not support this command.
      */
     record ExtendMinHold(Extend extension, long minHoldMillis) implements LockCommand, FeatureBound {
 

@@ -256,7 +256,7 @@ public final class NodeMachine implements Machine<NodeCommand>, MetadataMachine 
     @Override
     public void load(RowSource source, int saved) {
         version = source.take(Head.class).version();
-        // Snapshots of release 0.1.0-M1 have no assignments: all nodes had all groups.
+        // Snapshots in the first format have no assignments: all nodes had all groups.
         int left = saved < 2 ? 0 : source.take(AllotmentCount.class).count();
         if (left == TOPOLOGY_FOLLOWS) {
             topology = source.take(Topology.class);

@@ -65,7 +65,7 @@ public sealed interface QueueQuery<A extends QueueQueryResult> extends RemoteQue
             LARGEST,
             /** The groups that have reached their limit, by name. Requires {@link FeatureBound#SCHEDULE_RUNS}. */
             FULL,
-            /** The group that has most of a large backlog. Only for local reads: 0.1.0-M6 cannot decode it. */
+            /** The group that has most of a large backlog. Only for local reads: nodes of level 8 cannot decode it. */
             DOMINANT
         }
 

@@ -75,7 +75,7 @@ final class Heartbeats {
                         : CompletableFuture.failedFuture(failure));
     }
 
-    /** Sends the requests of release 0.1.0-M6, during a rolling upgrade. */
+    /** Sends the requests that nodes of feature level 8 understand, during a rolling upgrade. */
     private CompletableFuture<PeerResponse> sendSeparately(ClusterNode node, PeerRequest.Heartbeat heartbeat) {
         var address = node.address();
         var _ = peerClients

@@ -111,7 +111,7 @@ public final class Quarantine {
         }
     }
 
-    /** Releases up to 0.1.0-M4 kept outdated data in a directory of its own. */
+    /** Nodes below feature level 7 kept outdated data in a directory of its own. */
     private void adoptOutdatedDirectory() throws IOException {
         FileTree.delete(dataDir.resolve("outdated-deleted"));
         var earlier = dataDir.resolve(OUTDATED);

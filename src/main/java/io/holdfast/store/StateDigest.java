@@ -13,7 +13,7 @@ final class StateDigest {
 
     private static final int BYTES = 8;
 
-    /** Release 0.1.0-M1 hashes its feature level, and its digests are compared with those of later versions. */
+    /** A node of feature level 1 hashes that level, and its digests are compared with those of later versions. */
     private static final int FIRST_LEVEL = 1;
 
     private final MessageDigest digest;

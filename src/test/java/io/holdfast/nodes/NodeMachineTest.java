@@ -165,7 +165,7 @@ class NodeMachineTest {
         assertThat(loaded.version()).isEqualTo(machine.version());
     }
 
-    /** Release 0.1.0-M1 wrote only the node registry's version and the nodes. */
+    /** The first format has only the node registry's version and the nodes. */
     @Test
     void topologySurvivesASnapshotAndAddsNoRowsWhileEmpty() {
         ask(place("n1", "n1", 1));

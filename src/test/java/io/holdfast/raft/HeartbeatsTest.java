@@ -94,7 +94,7 @@ class HeartbeatsTest {
 
         assertThatThrownBy(() -> cluster.start("n1"))
                 .isInstanceOf(ConfigurationRefusedException.class)
-                .hasMessageContainingAll("n2", "Upgrade all nodes to 0.1.0-M6 first");
+                .hasMessageContainingAll("n2", "Stop all nodes, and start them with this version");
     }
 
     /** Other requests get an empty response, as from a release that does not know them. */

@@ -156,7 +156,7 @@ class NameClaimTest {
             var response =
                     (PeerResponse.Declined) node.clusterMembership().greetings().answer(earlier);
 
-            assertThat(response.reason()).contains("Upgrade all nodes to 0.1.0-M6 first");
+            assertThat(response.reason()).contains("Stop all nodes, and start them with this version");
         }
     }
 

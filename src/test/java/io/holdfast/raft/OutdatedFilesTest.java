@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Releases up to 0.1.0-M4 moved outdated data to a directory of its own, which now becomes part of the quarantine. */
+/** Nodes below feature level 7 moved outdated data to a directory of its own, which now becomes part of the quarantine. */
 class OutdatedFilesTest {
 
     private static final List<String> MOVED = List.of("raft", "durable-coordination", "absent-data-0");

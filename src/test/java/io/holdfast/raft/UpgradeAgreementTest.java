@@ -56,7 +56,7 @@ class UpgradeAgreementTest {
         server = PeerServer.of(service);
     }
 
-    /** A node of release 0.1.0-M1 cannot decode the request, and so does not answer. */
+    /** A node of feature level 1 cannot decode the request, and so does not answer. */
     private PeerResponse answer(PeerRequest request) {
         requests.incrementAndGet();
         if (level == FeatureBound.FIRST) {
@@ -153,7 +153,7 @@ class UpgradeAgreementTest {
         });
     }
 
-    /** All nodes may have been downgraded to release 0.1.0-M1, and now be upgraded a second time. */
+    /** All nodes may have been downgraded to feature level 1, and now be upgraded a second time. */
     @Test
     void theRecordedLevelIsDiscardedIfAReachableNodeDoesNotSupportIt() throws IOException {
         Files.writeString(data.resolve("feature-level"), Integer.toString(FeatureBound.CURRENT));
@@ -176,7 +176,7 @@ class UpgradeAgreementTest {
         });
     }
 
-    /** The unreachable node may still run release 0.1.0-M1, as n2 has found out. */
+    /** The unreachable node may still have feature level 1, as n2 has found out. */
     @Test
     void theRecordedLevelIsDiscardedIfAnUpgradedNodeContradictsIt() throws IOException {
         Files.writeString(data.resolve("feature-level"), Integer.toString(FeatureBound.CURRENT));

@@ -16,7 +16,7 @@ record MirrorManifest(Map<String, String> fields) {
     static final String QUEUES = "queues";
 
     /**
-     * Describes each part that the mirror lacks. Nothing is known without a manifest: releases up to 0.1.0-M5 write none.
+     * Describes each part that the mirror lacks. Nothing is known without a manifest: nodes below level 8 write none.
      *
      * @param queues the queues in the mirror
      */

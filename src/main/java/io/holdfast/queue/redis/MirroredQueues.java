@@ -28,7 +28,7 @@ final class MirroredQueues {
      */
     record MirroredSettings(long birth, QueueSettings settings) {}
 
-    /** The settings that release 0.1.0-M1 does not have. */
+    /** The settings that feature level 1 does not have. */
     private static final List<String> LATER_SETTINGS = Arrays.stream(QueueSettings.class.getRecordComponents())
             .filter(setting -> setting.isAnnotationPresent(Since.class))
             .map(RecordComponent::getName)

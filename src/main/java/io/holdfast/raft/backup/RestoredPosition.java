@@ -16,7 +16,7 @@ import io.holdfast.store.SnapshotHeader;
  */
 final class RestoredPosition {
 
-    /** 2026-01-01T00:00:00Z, before release 0.1.0-M1. */
+    /** 2026-01-01T00:00:00Z, before any backup was written. */
     private static final long EPOCH_MILLIS = 1_767_225_600_000L;
 
     private static final long PER_MILLI = 1_000;

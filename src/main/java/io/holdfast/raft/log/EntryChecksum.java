@@ -15,7 +15,7 @@ public enum EntryChecksum {
     /** The content is as proposed, or the entry is one of Ratis' own. */
     VALID,
     INVALID,
-    /** The entry was proposed by a release up to 0.1.0-M3. */
+    /** The entry was proposed by a node below feature level 6. */
     ABSENT;
 
     private static final long PRESENT = 1L << 62;

@@ -111,7 +111,7 @@ public final class ClusterConflicts {
         notices.values().removeIf(nanos -> System.nanoTime() - nanos > NOTICE_VALIDITY.toNanos());
     }
 
-    /** Reports a leader of the cluster that this node has restored. Nodes up to 0.1.0-M4 do not stop by themselves. */
+    /** Reports a leader of the cluster that this node has restored. Nodes below level 7 do not stop by themselves. */
     void observeReplacedLeader(String address) {
         notice(
                 FindingCode.CLUSTER_DUPLICATED,

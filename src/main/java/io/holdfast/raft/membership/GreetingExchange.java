@@ -41,7 +41,7 @@ public final class GreetingExchange {
     private static final long PROBE_MILLIS = 1_500;
 
     private static final String OUTDATED =
-            "runs a release before 0.1.0-M6. Upgrade all nodes to 0.1.0-M6 first, or stop all nodes and start them with this version";
+            "runs a version below feature level 8. Stop all nodes, and start them with this version";
 
     private static final Logger LOG = LoggerFactory.getLogger(GreetingExchange.class);
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param address its configured peer address
  * @param leaderless the groups in which no leader has reached it for several seconds, whether it is a member or not
  * @param knownAddresses the addresses that other nodes have announced to it; empty while all of them have leaders
- * @param process a random id of its process; null from release 0.1.0-M5, which is refused
+ * @param process a random id of its process; null from a node of feature level 7, which is refused
  * @param isProbe whether it only asks which process answers, and claims nothing
  * @param links its own report, and those that it relays
  * @param predecessor the active peer of its name when this process began to join with an empty disk; null if none

@@ -10,7 +10,7 @@ import java.util.List;
  */
 public final class PeerMessages {
 
-    /** Reserves the number of a message that only releases up to 0.1.0-M3 send. */
+    /** Reserves the number of a message that only nodes below feature level 6 send. */
     private record Retired() {}
 
     private static final List<Class<? extends Record>> TYPES = List.of(

@@ -88,7 +88,7 @@ public sealed interface PeerRequest {
     /** Asks whether the node is running, and which leaders it knows. */
     record Ping() implements PeerRequest {}
 
-    /** Asks how much more data the node can hold; exchanged only with release 0.1.0-M6. */
+    /** Asks how much more data the node can hold; exchanged only with nodes of feature level 8. */
     record AskCapacity() implements PeerRequest {}
 
     /** Asks the leader of the coordination group to register this member in the node registry. */
@@ -187,7 +187,7 @@ public sealed interface PeerRequest {
     record Greet(GreetingMessage own) implements PeerRequest {}
 
     /**
-     * The periodic message, which every node sends to every other once a second. Release 0.1.0-M6 does not support it.
+     * The periodic message, which every node sends to every other once a second. It needs feature level 9.
      *
      * @param greeting null if the sender belongs to no cluster
      * @param positions null in most rounds

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * What a node has measured of itself and of other nodes. See docs/internals/reachability.md.
  *
  * @param isCold whether it has just started
- * @param isPaused unused; it remains for the encoding of 0.1.0-M7
+ * @param isPaused unused; it remains for the encoding of feature level 9
  * @param portWaitMillis for how long its connection to its own HTTP port has been waiting
  * @param hadBacklog whether such a wait was long in the last seconds, so that its port may have dropped connections
  * @param stallMillis for how long one of its groups has been waiting for the disk; -1 if it has no replica
@@ -79,7 +79,7 @@ public record ServiceReport(
         SATURATED,
         /** It is saturated on a fraction of a processor. */
         CONSTRAINED,
-        /** Like {@link #CONSTRAINED}; only 0.1.0-M7 reports it. */
+        /** Like {@link #CONSTRAINED}; only nodes of feature level 9 report it. */
         STARVED
     }
 

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * that is down is not awaited, because it reads no log.
  *
  * <p>No level can be assumed for a member that is down, although running peers below level 8 are refused. A member of
- * 0.1.0-M5 that returns can decode many entries of level 8. It would apply them by its own rules, and diverge while ready.
+ * level 7 that returns can decode many entries of level 8. It would apply them by its own rules, and diverge while ready.
  */
 public final class UpgradeAgreement implements FeatureLevel {
 

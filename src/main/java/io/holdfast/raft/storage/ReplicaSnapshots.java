@@ -151,8 +151,8 @@ public final class ReplicaSnapshots {
     }
 
     /**
-     * The header starts at the lowest feature level, which rises with the rows that are written: a node of release
-     * 0.1.0-M1 can read a snapshot without new kinds of names.
+     * The header starts at the lowest feature level, which rises with the rows that are written: a node of level 1
+     * can read a snapshot without new kinds of names.
      */
     private static SnapshotHeader header(Replica replica, TermIndex at) {
         var last = replica.last();

@@ -112,8 +112,8 @@ public final class PeerPort implements AutoCloseable {
             if (hasWarned.compareAndSet(false, true)) {
                 LOG.warn(
                         "refused a connection from {} to the peer port: {}. If that is a node, check that both"
-                                + " have the same TLS settings, and that it does not use the old peer protocol"
-                                + " (release 0.1.0-M1). Further refusals are logged at DEBUG",
+                                + " have the same TLS settings, and that it supports a feature level above 1."
+                                + " Further refusals are logged at DEBUG",
                         socket.getRemoteSocketAddress(),
                         e.getMessage());
             }

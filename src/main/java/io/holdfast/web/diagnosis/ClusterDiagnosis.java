@@ -46,7 +46,7 @@ final class ClusterDiagnosis {
     record Contribution(FindingDigest digest, boolean complete, Reply.@Nullable Answered figures) {}
 
     /**
-     * The fields of the caller's {@link Access}, and one that release 0.1.0-M6 neither sends nor reads.
+     * The fields of the caller's {@link Access}, and one that nodes of feature level 8 neither send nor read.
      *
      * @param polled whether the result of the periodic examination suffices
      */

@@ -110,7 +110,7 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
      * Sets the canonical form of the body, so that bodies with the same meaning have the same fingerprint.
      *
      * @param preferred whether {@link #fingerprint} covers this form; otherwise {@link #alternativeFingerprint} does,
-     *     because a retry may reach a node running release 0.1.0-M1, which hashes the raw bytes
+     *     because a retry may reach a node of feature level 1, which hashes the raw bytes
      */
     void fingerprintBy(Supplier<byte[]> canonical, boolean preferred) {
         canonicalBody = canonical;

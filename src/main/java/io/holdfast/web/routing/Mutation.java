@@ -63,7 +63,7 @@ public abstract class Mutation {
 
     /**
      * Submits with the request's fingerprint. If the key is reported as reused, tries the alternative fingerprint: an
-     * earlier attempt may have been stored while a node running release 0.1.0-M1 was, or seemed to be, in the cluster.
+     * earlier attempt may have been stored while a node of feature level 1 was, or seemed to be, in the cluster.
      */
     private <R> R withFingerprint(LongFunction<R> submit, Function<R, Result> resultOf) {
         var reply = submit.apply(bufferedRequest.fingerprint(fingerprinted));
