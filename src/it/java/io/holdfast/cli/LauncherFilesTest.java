@@ -58,13 +58,13 @@ class LauncherFilesTest {
     }
 
     @Test
-    void olderJarRunsWithoutACache() throws IOException {
-        launcher.set("STUB_JAR", "old");
+    void failureToUnpackTheJarIsReported() {
+        launcher.set("STUB_DISK", "full");
 
-        succeeded("up", "--nodes", "1");
+        var up = launcher.run(TIMEOUT, "up", "--nodes", "1");
 
-        assertThat(cacheOf("n1")).isEqualTo("cache: none");
-        assertThat(succeeded("down")).doesNotContain("background");
+        assertThat(up.exitCode()).isOne();
+        assertThat(up.output()).contains("cannot unpack the server's jar", "No space left on device");
     }
 
     /** The wrapper is not executable, as after unpacking a ZIP file. */

@@ -155,7 +155,7 @@ class LauncherRequestsTest {
         "409, wait-timeout, 75",
         "422, wait-timeout, 75",
         "409, lock-held, 75",
-        "403, forbidden, 1"
+        "403, forbidden, 77"
     })
     void lockTimeoutHasItsOwnExitCode(int status, String code, int exitCode) {
         node.answers(201, "{\"session\":\"5e55\"}")

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * <li>{@code STUB_NODE=another}: another cluster is using the node's port
  * <li>{@code STUB_NODE=slow}: shutdown takes several seconds
  * <li>{@code STUB_NODE=stuck}: shutdown takes minutes
- * <li>{@code STUB_JAR=old}: the jar provides no options for the launcher
+ * <li>{@code STUB_DISK=full}: the jar cannot be unpacked
  * </ul>
  */
 final class StubNode {
@@ -79,8 +79,8 @@ final class StubNode {
         Files.writeString(directory.resolve("release"), "JAVA_VERSION=\"25\"\n");
         Files.writeString(java, """
                 #!/bin/sh
-                case "${STUB_JAR:-} $*" in
-                  old*LauncherCache*) exit 1 ;;
+                case "${STUB_DISK:-} $*" in
+                  full*LauncherCache*) echo No space left on device >&2; exit 1 ;;
                   *LauncherCache*options)
                     mkdir -p "$8" && printf '%%s\\n' '-XX:DumpLoadedClassList=a b' -jar copy >"$8/options"; exit ;;
                   *LauncherCache*archive) while [ -d "$8" ]; do sleep 0.1; done; exit 1 ;;
