@@ -1,6 +1,6 @@
 // The server's diagnosis. It is read in the background, so that no page waits for it.
 
-import {ApiError, get, key} from './api.js';
+import {get, key} from './api.js';
 import {redraw} from './state.js';
 import {duration} from './text.js';
 
@@ -40,8 +40,7 @@ export async function updateDiagnosis() {
     }
     Object.assign(mine, {report, readAt: performance.now(), failure: undefined});
   } catch (failure) {
-    mine.failure = failure instanceof ApiError && failure.status === 404 ? 'The node that responded has none; it may run an earlier release.'
-      : /** @type {Error} */ (failure).message;
+    mine.failure = /** @type {Error} */ (failure).message;
   }
   Object.assign(mine, {startedAt: undefined, due: performance.now() + INTERVAL_MILLIS});
   redraw();

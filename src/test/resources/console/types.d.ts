@@ -45,7 +45,7 @@ interface Me {
   authenticationRequired: boolean;
   version: string | null;
   commit?: string | null;
-  featureLevel?: number;
+  featureLevel: number;
 }
 
 interface Field {

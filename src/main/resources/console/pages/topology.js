@@ -37,7 +37,7 @@ const margin = (cluster, group) =>
 
 /** The version of a node, above its commit and feature level. @param {any} figures */
 const build = ({version, commit, featureLevel}) =>
-  html`${version ?? '–'}<br />${muted([commit?.slice(0, 7), featureLevel && `level ${featureLevel}`].filter(Boolean).join(', '))}`;
+  html`${version ?? '–'}<br />${muted([commit?.slice(0, 7), `level ${featureLevel}`].filter(Boolean).join(', '))}`;
 
 /** The effect of losing a node. @param {any} cluster @param {any} member */
 function impact(cluster, member) {

@@ -250,7 +250,7 @@ class ConsoleFindingsIT {
         page.open("cluster", WELL);
 
         for (var failure : List.of(
-                List.of("Response.json({}, {status: 404})", "it may run an earlier release"),
+                List.of("Response.json({}, {status: 500})", "The node returned 500."),
                 List.of("new Response('<html>')", "The response is not a diagnosis."),
                 List.of("Promise.reject(new TypeError())", "This node is not responding."))) {
             substitute(failure.getFirst());
