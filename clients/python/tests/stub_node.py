@@ -57,7 +57,7 @@ class StubNode(ThreadingHTTPServer):
         self._closed.wait()
 
     def enqueue(self, count: int, **fields: object) -> None:
-        message = {"attempt": 1, "fence": "1", "body": "", "bodyEncoding": "base64", "visibilityMillis": 600_000}
+        message = {"attempt": 1, "fence": "1", "body": "", "visibilityMillis": 600_000}
         with self._lock:
             self._ready += [{"id": f"{id}", "receipt": f"r{id}", **message, **fields} for id in range(count)]
 

@@ -56,8 +56,6 @@ class Delivery:
     """Runs the handler for one message. `confirm`, `end`, `check` and `cancel` are safe on any thread."""
 
     def __init__(self, context: Context, queue: str, row: Json, requested: float) -> None:
-        if row["bodyEncoding"] != "base64":
-            raise HoldfastError("the node does not return exact bodies; upgrade it", "not-supported")
         message = Message(
             data=base64.b64decode(row["body"]),
             content_type=row.get("contentType") or "",

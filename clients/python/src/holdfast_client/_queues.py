@@ -226,7 +226,7 @@ class AsyncQueue(_Destination):
             runnable=stats.get("runnable"),
             oldest_ready=timedelta(milliseconds=stats["oldestReadyMillis"]),
             unavailable_shards=tuple(stats["unavailable"]),
-            oldest_blocked=timedelta(milliseconds=stats.get("oldestBlockedMillis", 0)),
+            oldest_blocked=timedelta(milliseconds=stats["oldestBlockedMillis"]),
         )
 
     async def peek(self, message_id: str) -> MessageStatus | None:
@@ -308,7 +308,7 @@ class AsyncQueue(_Destination):
         await self._context.json(Request("POST", f"{self._path}/pause", body))
 
     async def resume_group(self, group: str) -> None:
-        await self.pause_group(group, send=False, receive=False)
+        await self._context.json(Request("POST", f"{self._path}/resume", {"group": as_text("group", group)}))
 
     async def consumers(self) -> list[QueueConsumer]:
         """Returns the consumers on all nodes. If a node or shard is missing from the result, logs a warning."""
@@ -372,7 +372,7 @@ class AsyncTopic(_Destination):
         If `mandatory`, fails with `subject-unmatched` when no subscription matches.
         """
         message = message_options({"subject": subject, **options})
-        query = members(optional=optional, mandatory=mandatory or None)  # older nodes reject the parameter
+        query = members(optional=optional, mandatory=mandatory)
         return int((await self._send(body, guard, message, query))["queues"])
 
     def subscribe(

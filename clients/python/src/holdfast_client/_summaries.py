@@ -75,7 +75,7 @@ def queue_summary(row: Json) -> QueueSummary:
         delayed=stats["delayed"],
         dead=stats["dead"],
         bytes=stats["bytes"],
-        full=stats.get("full", False),
+        full=stats["full"],
         complete=not stats.get("unavailableGroups"),
     )
 
