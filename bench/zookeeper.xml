@@ -12,7 +12,7 @@
         <dependency>
             <groupId>org.apache.zookeeper</groupId>
             <artifactId>zookeeper</artifactId>
-            <version>3.9.5</version>
+            <version>3.10.0</version>
             <exclusions>
                 <!-- Without a configuration it would log everything. -->
                 <exclusion>
