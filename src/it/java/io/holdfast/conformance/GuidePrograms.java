@@ -80,7 +80,7 @@ final class GuidePrograms {
     }
 
     private void compileJava() throws IOException {
-        var arguments = new ArrayList<>(List.of("--release=17", "-proc:none", "-Xlint:all,-classfile", "-Werror"));
+        var arguments = new ArrayList<>(List.of("-proc:none", "-Xlint:all,-classfile", "-Werror"));
         arguments.addAll(List.of("-cp", Adapter.springClassPath(), "-d", directory.toString()));
         try (var sources = Files.newDirectoryStream(directory, "*.java")) {
             sources.forEach(source -> arguments.add(source.toString()));
