@@ -1,7 +1,6 @@
 // Fills a new queue, drains it, and prints the messages per second: worker.mjs CLIENT NODES CONCURRENCY PREFETCH COUNT
 
 import { randomUUID } from "node:crypto";
-import { EventEmitter, once } from "node:events";
 import amqp from "amqplib";
 import { Holdfast } from "../../clients/typescript/dist/index.js";
 
@@ -11,25 +10,23 @@ const warmup = Math.floor(count / 5);
 const name = randomUUID();
 const body = Buffer.alloc(100);
 
-const progress = new EventEmitter();
-const finished = once(progress, "finished");
+const { promise: finished, resolve: finish } = Promise.withResolvers();
 const times = [];
 let handled = 0;
 
 function handle() {
   handled++;
   if (handled === warmup || handled === count) times.push(performance.now());
-  if (handled === count) progress.emit("finished");
+  if (handled === count) finish();
 }
 
 async function typescript() {
-  const holdfast = new Holdfast({ url: nodes.map((node) => `http://${node}`) });
+  await using holdfast = new Holdfast({ url: nodes.map((node) => `http://${node}`) });
   const queue = holdfast.queue(name);
   await queue.create();
   await queue.sendAll(Array(count).fill({ body }));
   await queue.consume(handle, { concurrency, prefetch });
   await finished;
-  await holdfast.close();
 }
 
 async function amqplib() {

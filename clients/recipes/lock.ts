@@ -1,5 +1,4 @@
 // Does some work while holding a lock: node lock.ts LOCK STEPS
-// All types are inferred, so versions of Node.js without TypeScript run this file under the name lock.mjs.
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 

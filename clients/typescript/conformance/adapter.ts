@@ -69,7 +69,7 @@ function body(c: Call): unknown {
 }
 
 function shown({ data, contentType, value }: hf.Content): object {
-  return { base64: Buffer.from(data).toString("base64"), type: contentType, value: value === data ? undefined : value };
+  return { base64: data.toBase64(), type: contentType, value: value === data ? undefined : value };
 }
 
 function keysOf({ keys, key, count }: Call): string[] {

@@ -70,7 +70,7 @@ export class CacheBatches {
           ...fields,
           key,
           contentType,
-          value: Buffer.from(data).toString("base64"),
+          value: data.toBase64(),
           valueEncoding: "base64",
         });
       }

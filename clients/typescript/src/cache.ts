@@ -70,7 +70,6 @@ interface Load {
 }
 
 const enclosingLoads = new AsyncLocalStorage<Load[]>();
-let runningLoads = 0;
 
 export class Entry<T = unknown> extends Content<T> {
   readonly #codec: Codec;
@@ -384,13 +383,10 @@ export class Cache<T = unknown> extends Handle {
 
 /** Marks the asynchronous context of the loader. Work that the loader starts inherits it, and can outlive the load. */
 async function runLoader(load: Load, loader: () => unknown): Promise<unknown> {
-  runningLoads++;
   try {
     return await enclosingLoads.run([...(enclosingLoads.getStore() ?? []), load], loader);
   } finally {
     load.context = undefined;
-    // In Node.js 20, an enabled storage slows down every promise of the process.
-    if (--runningLoads === 0) enclosingLoads.disable();
   }
 }
 

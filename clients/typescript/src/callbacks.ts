@@ -43,7 +43,7 @@ export class Callbacks {
       closed = true;
     });
     await atMost(AWAITING_MILLIS, done);
-    await until(() => closed || [...this.#calls].every((call) => call.closing), Infinity);
+    await until(() => closed || this.#calls.values().every((call) => call.closing), Infinity);
     if (!callers.some((call) => call.running)) await done;
   }
 }

@@ -6,7 +6,7 @@ const DECODERS = new Map<string, (data: Buffer) => Buffer>([
   // Some servers omit the zlib header, whose first four bits name the method 8.
   ["deflate", (data) => ((data.readUInt8() & 15) === 8 ? zlib.inflateSync(data) : zlib.inflateRawSync(data))],
   ["br", zlib.brotliDecompressSync],
-  ["zstd", unzstd],
+  ["zstd", zlib.zstdDecompressSync],
 ]);
 
 /**
@@ -17,10 +17,4 @@ export function decompress(data: Buffer, contentEncoding = ""): Buffer {
   if (!data.length) return data;
   const codings = contentEncoding.toLowerCase().split(",");
   return codings.reduceRight((encoded, coding) => DECODERS.get(coding.trim())?.(encoded) ?? encoded, data);
-}
-
-function unzstd(data: Buffer): Buffer {
-  const { zstdDecompressSync } = zlib as { zstdDecompressSync?: (data: Buffer) => Buffer };
-  if (!zstdDecompressSync) throw new Error("this Node cannot decode zstd; make the proxy obey Accept-Encoding");
-  return zstdDecompressSync(data);
 }

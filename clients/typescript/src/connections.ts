@@ -7,7 +7,7 @@ import * as tls from "node:tls";
 import { decompress } from "./compression.js";
 import type { Config } from "./config.js";
 import { Content } from "./content.js";
-import { ignore, now, onAbort } from "./waiting.js";
+import { now, onAbort } from "./waiting.js";
 
 /** A node closes an idle connection after 60 seconds. */
 const POOL = { keepAlive: true, timeout: 30_000, ALPNProtocols: ["http/1.1"] };
@@ -55,10 +55,9 @@ export function connectionsOf({ fetch, urls, warn }: Config): Connections[][] {
 }
 
 function usesEnvironmentProxy(): boolean {
-  const { allowedNodeEnvironmentFlags, env, execArgv } = process;
+  const { env, execArgv } = process;
   const flags = [...execArgv, ...(env.NODE_OPTIONS ?? "").split(" ")];
-  const flag = "--use-env-proxy";
-  return allowedNodeEnvironmentFlags.has(flag) && (env.NODE_USE_ENV_PROXY === "1" || flags.includes(flag));
+  return env.NODE_USE_ENV_PROXY === "1" || flags.includes("--use-env-proxy");
 }
 
 function throughFetch(url: string, fetch: NonNullable<Config["fetch"]>): Connections {
@@ -112,21 +111,20 @@ class OwnConnections implements Connections {
     if (this.#closed) outgoing.setHeader("Connection", "close");
     outgoing.on("socket", (socket) => track(socket, progress));
     const chunks: Buffer[] = [];
-    let removeListener = ignore;
-    const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
-      outgoing.on("error", reject).on("response", (incoming) => {
-        const { socket } = incoming;
-        if (!heartbeat && !incoming.headers["keep-alive"])
-          socket.once("free", () => socket.setTimeout(UNANNOUNCED_IDLE_MILLIS));
-        incoming.on("error", reject).on("data", (chunk) => chunks.push(chunk));
-        incoming.on("end", () => resolve(incoming));
-      });
-      outgoing.end(body);
-      removeListener = onAbort(signal, () => {
-        reject(signal.reason);
-        outgoing.destroy();
-      });
-    }).finally(() => removeListener());
+    const { promise, resolve, reject } = Promise.withResolvers<http.IncomingMessage>();
+    outgoing.on("error", reject).on("response", (incoming) => {
+      const { socket } = incoming;
+      if (!heartbeat && !incoming.headers["keep-alive"])
+        socket.once("free", () => socket.setTimeout(UNANNOUNCED_IDLE_MILLIS));
+      incoming.on("error", reject).on("data", (chunk) => chunks.push(chunk));
+      incoming.on("end", () => resolve(incoming));
+    });
+    outgoing.end(body);
+    const removeListener = onAbort(signal, () => {
+      reject(signal.reason);
+      outgoing.destroy();
+    });
+    const response = await promise.finally(removeListener);
     const header = (name: string) => response.headers[name.toLowerCase()]?.toString();
     return responseOf(
       response.statusCode ?? 0,
@@ -179,19 +177,12 @@ export function owned(data: Buffer): Buffer {
 
 /** Adds the file `HOLDFAST_CA` to the authorities that Node trusts. */
 function trustedAuthorities(warn: Config["warn"]): tls.SecureContext | undefined {
-  const read = (variable: string) => {
-    const file = process.env[variable];
-    try {
-      return file ? [readFileSync(file, "utf8")] : [];
-    } catch (error) {
-      warn(`cannot read the certificates in ${variable}`, error);
-      return [];
-    }
-  };
-  const added = read("HOLDFAST_CA");
-  if (!added.length) return undefined;
-  // Node 20 lacks this function.
-  const { getCACertificates } = tls as { getCACertificates?: () => string[] };
-  const defaults = getCACertificates?.() ?? [...tls.rootCertificates, ...read("NODE_EXTRA_CA_CERTS")];
-  return tls.createSecureContext({ ca: [...defaults, ...added] });
+  const file = process.env.HOLDFAST_CA;
+  if (!file) return undefined;
+  try {
+    return tls.createSecureContext({ ca: [...tls.getCACertificates(), readFileSync(file, "utf8")] });
+  } catch (error) {
+    warn("cannot read the certificates in HOLDFAST_CA", error);
+    return undefined;
+  }
 }

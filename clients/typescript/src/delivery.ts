@@ -2,7 +2,7 @@ import { inspect } from "node:util";
 import { rejectGenerator } from "./callbacks.js";
 import { type Codec, Content } from "./content.js";
 import type { Context } from "./context.js";
-import { HoldfastError, RetryLaterError, UnprocessableError } from "./errors.js";
+import { RetryLaterError, UnprocessableError } from "./errors.js";
 import { traced } from "./tracing.js";
 import type { Request } from "./transport.js";
 import { nextTurn, renewal } from "./turns.js";
@@ -21,7 +21,6 @@ export interface MessageRow {
   attributes?: Record<string, string>;
   contentType?: string;
   body: string;
-  bodyEncoding: string;
   visibilityMillis: number;
 }
 
@@ -82,8 +81,6 @@ export class Delivery {
     readonly row: MessageRow,
     requested: number,
   ) {
-    if (row.bodyEncoding !== "base64")
-      throw new HoldfastError("the node does not return exact bodies; upgrade it", "not-supported");
     const onLoss = (reason: unknown) => this.cancel("cannot be kept hidden", reason);
     this.visibility = new Visibility(row.visibilityMillis, requested, onLoss);
     extender.add(this);
@@ -186,8 +183,8 @@ export class Delivery {
   #fail(error: unknown): Promise<void> {
     if (error instanceof RetryLaterError) return this.settle("fail", { delay: error.delay });
     this.#warn("has failed", error);
-    // The server rejects the half of a surrogate pair, which the round trip replaces.
-    const reason = Buffer.from(`${error instanceof Error ? error : inspect(error)}`.slice(0, 255)).toString();
+    // The server rejects the half of a surrogate pair.
+    const reason = `${error instanceof Error ? error : inspect(error)}`.slice(0, 255).toWellFormed();
     return this.settle(error instanceof UnprocessableError ? "dead" : "fail", { reason });
   }
 

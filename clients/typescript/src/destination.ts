@@ -36,7 +36,7 @@ export abstract class Destination extends Handle {
     options: SendOptions & { optional?: boolean; mandatory?: boolean },
   ): Promise<R> {
     const { guard, signal, optional, mandatory, ...rest } = requireOptions(options);
-    const routing = members({ optional, mandatory: mandatory || undefined }); // older nodes reject the parameter
+    const routing = members({ optional, mandatory });
     const body = this.context.config.codec.encode(value);
     const headers = sendHeaders(guard);
     const fields = messageFields(rest);
@@ -109,5 +109,5 @@ export function messageFields({ attributes, ...options }: MessageOptions): Messa
 }
 
 export function batchItem({ data, contentType }: Content, fields: MessageFields): object {
-  return { ...fields, base64: Buffer.from(data).toString("base64"), contentType };
+  return { ...fields, base64: data.toBase64(), contentType };
 }

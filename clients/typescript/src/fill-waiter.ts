@@ -14,10 +14,9 @@ export class FillWaiter {
   /** Waits until the other caller's poll ends, or a result is shared. */
   follow(poller: FillWaiter, signal: AbortSignal | undefined): Promise<void> {
     poller.#followers.push(this);
-    const woken = new Promise<void>((resolve) => {
-      this.#wake = resolve;
-    });
-    return abortable(woken, signal);
+    const { promise, resolve } = Promise.withResolvers<void>();
+    this.#wake = resolve;
+    return abortable(promise, signal);
   }
 
   wakeFollowers(): void {

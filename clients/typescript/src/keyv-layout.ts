@@ -21,7 +21,7 @@ export class KeyvLayout {
   /** Returns the key of the entry. A digest follows the prefix, so that a listing finds it. */
   keyOf(key: string): string {
     if (typeof key !== "string") throw new TypeError(`a key must be a string, not ${kindOf(key)}`);
-    if (!key.startsWith(DIGEST_MARKER) && !/\p{Surrogate}/u.test(key)) {
+    if (!key.startsWith(DIGEST_MARKER) && key.isWellFormed()) {
       const entryKey = this.prefix + escapeText(key).replaceAll("~3A", ":");
       if (!needsDigest(entryKey)) return entryKey;
     }

@@ -93,8 +93,8 @@ export interface QueueStats {
   readonly runnable: number | undefined;
   /** The age of the oldest ready message in milliseconds. */
   readonly oldestReady: number;
-  /** The longest wait in milliseconds of a message whose group is held back. Older nodes do not report it. */
-  readonly oldestBlocked?: number | undefined;
+  /** The longest wait in milliseconds of a message whose group is held back. */
+  readonly oldestBlocked: number;
   /** The shards that are missing from these numbers. */
   readonly unavailableShards: readonly number[];
 }
@@ -114,10 +114,10 @@ export interface RedriveOptions extends Abortable {
   ids?: readonly string[];
 }
 
-type StatsResponse = Omit<QueueStats, "oldestReady" | "unavailableShards"> & {
-  oldestReadyMillis?: number;
-  oldestBlockedMillis?: number;
-  unavailable?: number[];
+type StatsResponse = Omit<QueueStats, "oldestReady" | "oldestBlocked" | "unavailableShards"> & {
+  oldestReadyMillis: number;
+  oldestBlockedMillis: number;
+  unavailable: number[];
 };
 
 export class Queue<T = unknown> extends Destination {
@@ -180,7 +180,7 @@ export class Queue<T = unknown> extends Destination {
       signal,
     );
     const { ready, inFlight, delayed, dead, bytes, runnable, oldestBlockedMillis: oldestBlocked } = stats;
-    const { oldestReadyMillis: oldestReady = 0, unavailable: unavailableShards = [] } = stats;
+    const { oldestReadyMillis: oldestReady, unavailable: unavailableShards } = stats;
     return { ready, inFlight, delayed, dead, bytes, runnable, oldestReady, oldestBlocked, unavailableShards };
   }
 
@@ -275,7 +275,7 @@ export class Queue<T = unknown> extends Destination {
   }
 
   async resumeGroup(group: string, options: Abortable = {}): Promise<void> {
-    await this.pauseGroup(group, { ...known(options, "signal"), send: false, receive: false });
+    await this.#change("POST", `${this.path}/resume`, options, { group: textOf("group", group) });
   }
 
   /** Returns the consumers on all nodes. If a node or shard is missing from the result, logs a warning. */

@@ -70,7 +70,7 @@ export function messageStatus({ state, attempts, failures, reason, failure }: Me
 }
 
 export function queueSummary({ queue: name, topic, stats }: QueueRow): QueueSummary {
-  const { ready, inFlight, delayed, dead, bytes, full = false, unavailableGroups } = stats;
+  const { ready, inFlight, delayed, dead, bytes, full, unavailableGroups } = stats;
   return { name, topic, ready, inFlight, delayed, dead, bytes, full, complete: !unavailableGroups?.length };
 }
 

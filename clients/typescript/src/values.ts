@@ -76,7 +76,7 @@ export function positiveInteger(name: string, value: number): number {
 
 /** Rejects text that UTF-8 cannot represent. */
 export function wellFormed(name: string, text: string): string {
-  if (/\p{Surrogate}/u.test(text)) throw new TypeError(`${name} must not contain half of a surrogate pair`);
+  if (!text.isWellFormed()) throw new TypeError(`${name} must not contain half of a surrogate pair`);
   return text;
 }
 

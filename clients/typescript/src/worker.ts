@@ -271,7 +271,7 @@ export class Worker extends Activity {
     clearTimeout(this.#progressCheck);
     this.#dispatch();
     await deadline.until(() => {
-      if ([...this.#running].some((delivery) => delivery.handling)) handledAt = now();
+      if (this.#running.values().some((delivery) => delivery.handling)) handledAt = now();
       // An unlimited wait is for handlers, and not for a silent cluster.
       else deadline.limit(CLOSE_MILLIS);
       return isIdle();

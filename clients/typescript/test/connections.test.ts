@@ -145,9 +145,7 @@ test("NODE_EXTRA_CA_CERTS names an authority", async (t) => {
   await assert.rejects(sendWith({}, url), /cannot be trusted/);
 });
 
-const skip = !process.allowedNodeEnvironmentFlags.has("--use-env-proxy");
-
-test("HTTP_PROXY is used only with NODE_USE_ENV_PROXY, and only while it works", { skip }, async (t) => {
+test("HTTP_PROXY is used only with NODE_USE_ENV_PROXY, and only while it works", async (t) => {
   await using node = await StubNode.start();
   const proxy = http.createServer(accept);
   const HTTP_PROXY = `http://127.0.0.1:${await listen(t, proxy)}`;
@@ -163,18 +161,17 @@ test("HTTP_PROXY is used only with NODE_USE_ENV_PROXY, and only while it works",
 
 test("a compressed response is decoded", async () => {
   await using node = await StubNode.start();
-  const { zstdCompressSync } = zlib as { zstdCompressSync?: typeof zlib.gzipSync };
   const cases: [string, string | Buffer][] = [
     ["gzip", zlib.gzipSync("value")],
     ["x-gzip", zlib.gzipSync("value")],
     ["deflate", zlib.deflateSync("value")],
     ["deflate", zlib.deflateRawSync("value")],
     ["br", zlib.brotliCompressSync("value")],
+    ["zstd", zlib.zstdCompressSync("value")],
     ["deflate, GZIP", zlib.gzipSync(zlib.deflateSync("value"))],
     ["identity", "value"],
     ["utf-8", "value"],
   ];
-  if (zstdCompressSync) cases.push(["zstd", zstdCompressSync("value")]);
   for (const [coding, content] of cases) {
     node.respond = () => new Reply(content, { "Content-Encoding": coding });
     const entry = await node.client.cache("c").get("k");

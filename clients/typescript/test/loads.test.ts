@@ -1,7 +1,6 @@
 // What the load table of the conformance suite does not cover.
 
 import assert from "node:assert/strict";
-import { AsyncLocalStorage } from "node:async_hooks";
 import { once } from "node:events";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -85,18 +84,6 @@ for (const keys of ["aa", "aaa", "aba"]) {
     assert.equal(await get(keys), "innermost");
   });
 }
-
-test("asynchronous contexts are tracked only until the last load ends", async (t) => {
-  await using node = await StubNode.start();
-  node.respond = ({ line }) => (line.startsWith("GET") ? LEASE : undefined);
-  const { mock } = t.mock.method(AsyncLocalStorage.prototype, "disable");
-  const cache = node.client.cache("c");
-  await cache.getOrLoad("a", async () => {
-    await cache.getOrLoad("b", () => 1);
-    assert.equal(mock.callCount(), 0);
-  });
-  assert.equal(mock.callCount(), 1);
-});
 
 test("a lease of zero causes a warning", async () => {
   await using node = await StubNode.start();

@@ -62,7 +62,7 @@ export class StubNode implements AsyncDisposable {
   }
 
   enqueue(count: number, fields: object = {}): void {
-    const message = { attempt: 1, fence: "1", body: "", bodyEncoding: "base64", visibilityMillis: 600_000, ...fields };
+    const message = { attempt: 1, fence: "1", body: "", visibilityMillis: 600_000, ...fields };
     for (let id = 0; id < count; id++) this.#ready.push({ id: `${id}`, receipt: `r${id}`, ...message });
   }
 
