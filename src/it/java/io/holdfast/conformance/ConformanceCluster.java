@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
 /** Up to three nodes that require authentication. Clients get a key with the role that an application would have. */
@@ -127,6 +128,13 @@ final class ConformanceCluster implements AutoCloseable {
 
     List<URI> urls() {
         return members.stream().map(nodes::url).toList();
+    }
+
+    /** Returns the targets of three proxies. A smaller cluster has several proxies for a node. */
+    List<URI> proxyTargets() {
+        return IntStream.range(0, NODES.size())
+                .mapToObj(proxy -> nodes.url(members.get(proxy % members.size())))
+                .toList();
     }
 
     /** Returns the variables with which a client connects directly. */

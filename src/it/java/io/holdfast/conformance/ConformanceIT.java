@@ -48,8 +48,9 @@ class ConformanceIT {
     @BeforeAll
     static void start(@TempDir Path directory) {
         adapters = Adapter.selected();
-        assumeFalse(WorkerHistoriesIT.NAME.equals(System.getProperty("holdfast.scenarios")));
-        cluster = new ConformanceCluster(directory);
+        assumeFalse(System.getProperty("holdfast.scenarios", "").matches("histories|mixed|job-results"));
+        // The proxies cause the faults, so one node suffices, at a fraction of the processor time.
+        cluster = new ConformanceCluster(directory, "conformance", 1, Scenario.isThorough() ? 3 : 1);
         cluster.start();
     }
 
@@ -98,7 +99,7 @@ class ConformanceIT {
         if (Scenario.selects("examples") && adapters.equals(Adapter.all())) {
             var url = "HOLDFAST_URL=" + cluster.environment().get("HOLDFAST_URL");
             var key = "HOLDFAST_KEY=" + cluster.key("admin");
-            for (var source : List.of("wheel", "git", "npm")) {
+            for (var source : Scenario.isThorough() ? List.of("wheel", "git", "npm") : List.of("wheel", "npm")) {
                 checks.add(
                         "examples from " + source,
                         () -> new Tool("env").run(url, key, "clients/conformance/check-package", source));
@@ -145,12 +146,5 @@ class ConformanceIT {
         try (var table = new LoadTable(cluster)) {
             return table.run(Adapter.andSpring(adapters));
         }
-    }
-
-    @Test
-    @Order(5)
-    void clientsShareALockAndAQueueUnderLeaderKillsAndPauses() throws Exception {
-        assumeTrue(Scenario.selects("mixed") && adapters.size() > 1);
-        new MixedLanguageLoad(cluster).run(adapters);
     }
 }

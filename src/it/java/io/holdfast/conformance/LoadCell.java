@@ -58,7 +58,7 @@ record LoadCell(Ending ending, Meanwhile meanwhile) {
                 .toList();
     }
 
-    /** Returns the cells that are easiest to get wrong, and two others, of which one has a change of leader. */
+    /** Returns the cells that are easiest to get wrong, and two others. None needs a second node. */
     static List<LoadCell> sample(Random random) {
         Predicate<LoadCell> isSteady = cell -> cell.meanwhile != Meanwhile.LEADER_CHANGE;
         return Stream.of(
@@ -68,8 +68,7 @@ record LoadCell(Ending ending, Meanwhile meanwhile) {
                         new LoadCell(Ending.EXCEPTION, Meanwhile.NOTHING),
                         new LoadCell(Ending.STALE, Meanwhile.NOTHING),
                         draw(random, isSteady.and(cell -> cell.ending == Ending.UNREACHABLE)),
-                        draw(random, isSteady),
-                        draw(random, isSteady.negate().and(cell -> !cell.ending.isSlow())))
+                        draw(random, isSteady))
                 .distinct()
                 .toList();
     }

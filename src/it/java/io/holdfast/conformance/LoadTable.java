@@ -37,7 +37,7 @@ final class LoadTable implements AutoCloseable {
 
     LoadTable(ConformanceCluster cluster) throws IOException {
         this.cluster = cluster;
-        proxies = new FaultyProxies(cluster.urls(), null);
+        proxies = new FaultyProxies(cluster.proxyTargets(), null);
     }
 
     List<DynamicTest> run(List<Adapter> adapters) throws Exception {
@@ -61,7 +61,7 @@ final class LoadTable implements AutoCloseable {
 
     private List<LoadCell> cellsOf(Adapter adapter) {
         boolean canCancel = adapter.runs(Scenario.named("09-cancellation"));
-        return (Boolean.getBoolean("holdfast.thorough") ? LoadCell.all() : LoadCell.sample(random))
+        return (Scenario.isThorough() ? LoadCell.all() : LoadCell.sample(random))
                 .stream()
                         .filter(cell -> canCancel || cell.ending() != Ending.CANCELLED)
                         .sorted(Comparator.comparing(cell -> !cell.ending().isSlow()))

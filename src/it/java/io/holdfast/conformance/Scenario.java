@@ -40,6 +40,11 @@ record Scenario(String name, JsonNode definition) {
         return selects(name);
     }
 
+    /** Returns whether the long checks, and those that repeat others, also run. */
+    static boolean isThorough() {
+        return Boolean.getBoolean("holdfast.thorough");
+    }
+
     static boolean selects(String name) {
         return JsonPatterns.finds(System.getProperty("holdfast.scenarios", ""), name);
     }

@@ -76,7 +76,7 @@ final class ScenarioRun implements AutoCloseable {
             var trusted = cluster.authority("trusted").root().toString();
             environment.putAll(Map.of("HOLDFAST_CA", trusted, "NODE_EXTRA_CA_CERTS", trusted));
         }
-        try (var proxies = new FaultyProxies(cluster.urls(), tls);
+        try (var proxies = new FaultyProxies(cluster.proxyTargets(), tls);
                 var balancer =
                         startBalancer(scenario, proxies, cluster.directory().resolve(name + "-balancer"))) {
             var urls = balancer == null ? proxies.urls() : List.of(URI.create("http://127.0.0.1:" + balancer.port()));

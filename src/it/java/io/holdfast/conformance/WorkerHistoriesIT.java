@@ -17,12 +17,10 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the same seeded histories on the workers of all clients; see {@code clients/conformance/README.md}. */
+/** Runs seeded histories on the workers of all clients; see {@code clients/conformance/README.md}. */
 @Tag(Lane.CONFORMANCE)
 @EnabledOnOs(OS.LINUX)
 class WorkerHistoriesIT {
-
-    static final String NAME = "histories";
 
     /**
      * Seed 4 has unanswered extensions and a lowered limit, 54 overlapping retries on two shards, 39 uncertain receives,
@@ -34,10 +32,12 @@ class WorkerHistoriesIT {
     @TestFactory
     List<DynamicTest> messagesFailOnlyIfTheirHandlersDo(@TempDir Path directory) throws Exception {
         var adapters = Adapter.selected();
-        assumeTrue(Scenario.selects(NAME));
+        assumeTrue(Scenario.selects("histories"));
         var workers = Adapter.andSpring(adapters);
         var processes = new LinkedHashMap<String, AdapterProcess>();
         var checks = new ConcurrentChecks();
+        // Otherwise the seeds are dealt out, so that each seed and each worker runs at least once.
+        boolean isExhaustive = Scenario.isThorough() || Boolean.getBoolean("holdfast.soak");
         // The proxies cause all faults, so one node suffices, at a fraction of the processor time.
         try (var cluster = new ConformanceCluster(directory, "histories", 1, 1)) {
             cluster.start();
@@ -46,10 +46,18 @@ class WorkerHistoriesIT {
                         adapter.name(),
                         new AdapterProcess(adapter, cluster.environment(), JsonPatterns.object(Map.of())));
             }
-            for (var seed : HISTORIES.arguments().toList()) {
+            var seeds = HISTORIES.arguments().toList();
+            for (int round = 0; round < seeds.size(); round++) {
+                var seed = seeds.get(round);
                 var history = WorkerHistory.of(seed.getPayload());
-                processes.forEach((name, process) -> checks.add(
-                        name + " history " + seed.getName(), () -> HistoryRun.run(cluster, process, history)));
+                for (int i = 0; i < workers.size(); i++) {
+                    var name = workers.get(i).name();
+                    if (isExhaustive || i % seeds.size() == round || i == round % workers.size()) {
+                        checks.add(
+                                name + " history " + seed.getName(),
+                                () -> HistoryRun.run(cluster, processes.get(name), history));
+                    }
+                }
                 Thread.sleep(Duration.ofSeconds(2)); // starting costs most of a history's processor time
             }
             checks.awaitAll();
