@@ -8,7 +8,7 @@
     <version>0.1.0-SNAPSHOT</version>
     <packaging>pom</packaging>
     <name>Holdfast clients</name>
-    <description>Holdfast clients for Java 17 and later</description>
+    <description>Holdfast clients for Java 25 and later</description>
 
     <licenses>
         <license>
@@ -23,18 +23,16 @@
         <module>holdfast-test-server</module>
         <module>holdfast-spring-boot-test</module>
         <module>holdfast-testcontainers</module>
-        <module>spring-boot3-tests</module>
         <module>database-tests</module>
         <module>sample</module>
     </modules>
 
     <properties>
-        <maven.compiler.release>17</maven.compiler.release>
+        <maven.compiler.release>25</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <!-- The server that the tests start; built by ./mvnw package in the root of the repository. -->
         <holdfast.jar>${maven.multiModuleProjectDirectory}/target/holdfast.jar</holdfast.jar>
-        <spring-boot.version>4.1.3</spring-boot.version>
-        <spring-boot3.version>3.5.16</spring-boot3.version>
+        <spring-boot.version>4.2.1</spring-boot.version>
         <japicmp.version>1.1.0</japicmp.version>
         <shedlock.version>7.12.0</shedlock.version>
         <junit.version>6.1.3</junit.version>
@@ -57,6 +55,7 @@
         <errorprone.habits>${errorprone.synchronizing} ${errorprone.io} ${errorprone.tidiness} ${errorprone.unused}</errorprone.habits>
         <errorprone.checks>-XepDisableAllWarnings ${errorprone.bugs} ${errorprone.habits}</errorprone.checks>
         <nullaway.checks>-Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.holdfast -XepOpt:NullAway:JSpecifyMode=true</nullaway.checks>
+        <errorprone.plugin>-Xplugin:ErrorProne ${errorprone.checks} -XepExcludedPaths:${errorprone.exempt-pattern}</errorprone.plugin>
         <!-- Every file is checked unless its module names it in these properties. -->
         <errorprone.exempt>none</errorprone.exempt>
         <nullaway.exempt>none</nullaway.exempt>
@@ -91,12 +90,6 @@
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-compiler-plugin</artifactId>
                     <version>3.16.0</version>
-                    <configuration>
-                        <compilerArgs>
-                            <arg>-Xlint:all,-processing,-options,-classfile,-try</arg>
-                            <arg>-Werror</arg>
-                        </compilerArgs>
-                    </configuration>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
@@ -138,6 +131,31 @@
         </pluginManagement>
         <plugins>
             <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-enforcer-plugin</artifactId>
+                <version>3.8.0</version>
+                <inherited>false</inherited>
+                <executions>
+                    <execution>
+                        <goals>
+                            <goal>enforce</goal>
+                        </goals>
+                        <configuration>
+                            <rules>
+                                <requireMavenVersion>
+                                    <version>[3.10,)</version>
+                                    <message>Maven 3.10 or later is required; use ./mvnw, which downloads it.</message>
+                                </requireMavenVersion>
+                                <requireJavaVersion>
+                                    <version>[25,)</version>
+                                    <message>JDK 25 or later is required; set JAVA_HOME to one.</message>
+                                </requireJavaVersion>
+                            </rules>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
                 <groupId>com.diffplug.spotless</groupId>
                 <artifactId>spotless-maven-plugin</artifactId>
                 <version>${spotless.version}</version>
@@ -158,100 +176,88 @@
                     </execution>
                 </executions>
             </plugin>
+            <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>build-helper-maven-plugin</artifactId>
+                <version>3.9.1</version>
+                <executions>
+                    <execution>
+                        <id>errorprone-exemptions</id>
+                        <goals>
+                            <goal>regex-property</goal>
+                        </goals>
+                        <configuration>
+                            <name>errorprone.exempt-pattern</name>
+                            <value>.*/(${errorprone.exempt})[.]java</value>
+                            <regex>\s+</regex>
+                            <replacement>|</replacement>
+                            <failIfNoMatch>false</failIfNoMatch>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>nullaway-exemptions</id>
+                        <goals>
+                            <goal>regex-property</goal>
+                        </goals>
+                        <configuration>
+                            <name>nullaway.exempt-pattern</name>
+                            <value>io.holdfast.[a-z]+.(${nullaway.exempt})</value>
+                            <regex>\s+</regex>
+                            <replacement>|</replacement>
+                            <failIfNoMatch>false</failIfNoMatch>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <!-- Error Prone checks all code, and NullAway checks main code. -->
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-compiler-plugin</artifactId>
+                <configuration>
+                    <!-- The compiler runs in Maven's JVM, whose internals .mvn/jvm.config opens. -->
+                    <compilerArgs>
+                        <arg>-Xlint:all,-processing,-classfile,-try</arg>
+                        <arg>-Werror</arg>
+                        <arg>-XDcompilePolicy=simple</arg>
+                        <arg>--should-stop=ifError=FLOW</arg>
+                    </compilerArgs>
+                    <annotationProcessorPaths>
+                        <path>
+                            <groupId>com.google.errorprone</groupId>
+                            <artifactId>error_prone_core</artifactId>
+                            <version>${errorprone.version}</version>
+                        </path>
+                        <path>
+                            <groupId>com.uber.nullaway</groupId>
+                            <artifactId>nullaway</artifactId>
+                            <version>${nullaway.version}</version>
+                        </path>
+                    </annotationProcessorPaths>
+                </configuration>
+                <executions>
+                    <execution>
+                        <id>default-compile</id>
+                        <configuration>
+                            <compilerArgs combine.children="append">
+                                <!-- This option matches whole class names. UnannotatedClasses matches prefixes. -->
+                                <arg>${errorprone.plugin} ${nullaway.checks} -XepOpt:NullAway:UnannotatedSubPackages=${nullaway.exempt-pattern}</arg>
+                            </compilerArgs>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>default-testCompile</id>
+                        <configuration>
+                            <compilerArgs combine.children="append">
+                                <arg>${errorprone.plugin} -Xep:NullAway:OFF</arg>
+                            </compilerArgs>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
         </plugins>
     </build>
 
     <profiles>
-        <!-- Error Prone for all code, and NullAway for main code. They use javac's internals, so other JDKs omit them. -->
-        <profile>
-            <id>static-checks</id>
-            <activation>
-                <jdk>[25,26)</jdk>
-            </activation>
-            <properties>
-                <errorprone.plugin>-Xplugin:ErrorProne ${errorprone.checks} -XepExcludedPaths:${errorprone.exempt-pattern}</errorprone.plugin>
-            </properties>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.codehaus.mojo</groupId>
-                        <artifactId>build-helper-maven-plugin</artifactId>
-                        <version>3.9.1</version>
-                        <executions>
-                            <execution>
-                                <id>errorprone-exemptions</id>
-                                <goals>
-                                    <goal>regex-property</goal>
-                                </goals>
-                                <configuration>
-                                    <name>errorprone.exempt-pattern</name>
-                                    <value>.*/(${errorprone.exempt})[.]java</value>
-                                    <regex>\s+</regex>
-                                    <replacement>|</replacement>
-                                    <failIfNoMatch>false</failIfNoMatch>
-                                </configuration>
-                            </execution>
-                            <execution>
-                                <id>nullaway-exemptions</id>
-                                <goals>
-                                    <goal>regex-property</goal>
-                                </goals>
-                                <configuration>
-                                    <name>nullaway.exempt-pattern</name>
-                                    <value>io.holdfast.[a-z]+.(${nullaway.exempt})</value>
-                                    <regex>\s+</regex>
-                                    <replacement>|</replacement>
-                                    <failIfNoMatch>false</failIfNoMatch>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-compiler-plugin</artifactId>
-                        <configuration>
-                            <!-- The compiler runs in Maven's JVM, whose internals .mvn/jvm.config opens. -->
-                            <compilerArgs combine.children="append">
-                                <arg>-XDcompilePolicy=simple</arg>
-                                <arg>--should-stop=ifError=FLOW</arg>
-                            </compilerArgs>
-                            <annotationProcessorPaths>
-                                <path>
-                                    <groupId>com.google.errorprone</groupId>
-                                    <artifactId>error_prone_core</artifactId>
-                                    <version>${errorprone.version}</version>
-                                </path>
-                                <path>
-                                    <groupId>com.uber.nullaway</groupId>
-                                    <artifactId>nullaway</artifactId>
-                                    <version>${nullaway.version}</version>
-                                </path>
-                            </annotationProcessorPaths>
-                        </configuration>
-                        <executions>
-                            <execution>
-                                <id>default-compile</id>
-                                <configuration>
-                                    <compilerArgs combine.children="append">
-                                        <!-- This option matches whole class names. UnannotatedClasses matches prefixes. -->
-                                        <arg>${errorprone.plugin} ${nullaway.checks} -XepOpt:NullAway:UnannotatedSubPackages=${nullaway.exempt-pattern}</arg>
-                                    </compilerArgs>
-                                </configuration>
-                            </execution>
-                            <execution>
-                                <id>default-testCompile</id>
-                                <configuration>
-                                    <compilerArgs combine.children="append">
-                                        <arg>${errorprone.plugin} -Xep:NullAway:OFF</arg>
-                                    </compilerArgs>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-
         <!-- Attaches source and Javadoc jars to the libraries, which are the modules with a directory src/api. -->
         <profile>
             <id>sources-and-javadoc</id>

@@ -18,22 +18,15 @@
         <shedlock-tests.version>6.6.1</shedlock-tests.version>
         <!-- Classes without nullness annotations, which NullAway skips. Do not add to this list. -->
         <nullaway.exempt>
-            ApplicationValueTypes BuiltInValueTypes CacheCodec CacheEntryFormat CacheExecutors CacheKey CacheLoads
-            CacheMeters CacheOptions CacheStore CacheTransaction CacheWriteQueue CachedReturnTypes ClientFactory
-            ClientMeters ClientTemplate ComposeConnectionDetailsFactory DefaultCacheCodec HealthDetails
-            HoldfastAutoConfiguration HoldfastBoot3HealthAutoConfiguration HoldfastCache HoldfastCacheAutoConfiguration
-            HoldfastCacheManager HoldfastCacheProperties HoldfastClientProperties HoldfastConnectionDetails
-            HoldfastHealthAutoConfiguration HoldfastHealthIndicator HoldfastLockProvider HoldfastLockRegistry
-            HoldfastLockRegistryAutoConfiguration HoldfastQueueAutoConfiguration HoldfastShedLockAutoConfiguration
-            HoldfastTemplate Integration6LockRegistry JobExecution ListenerEndpoint ListenerMethod ListenerScanner
-            LockNames MessageMapper PropertiesConnectionDetails QueueDeclaration QueueListener QueueListenerRegistry
-            QueueListeners QueueProperties QueueResolver QueueWorker RegistryLock RetryLaterException SendObservations
-            SpringDataValueTypes UnprocessableMessageException ValueType
+            ApplicationValueTypes BuiltInValueTypes CacheEntryFormat CacheExecutors CacheKey CacheLoads CacheMeters
+            CacheOptions CacheStore CacheTransaction CachedReturnTypes HoldfastAutoConfiguration HoldfastCache
+            HoldfastCacheAutoConfiguration HoldfastCacheManager HoldfastClientProperties HoldfastConnectionDetails
+            JobExecution MessageMapper PropertiesConnectionDetails QueueListeners QueueWorker SendObservations
         </nullaway.exempt>
         <!-- Files with accepted findings, which Error Prone skips. Do not add to this list. -->
         <errorprone.exempt>
             BuiltInValueTypes CacheExecutors CachedResultsContract HoldfastCacheTest HoldfastLockRegistryTest
-            JobExecution LockRegistryContract QueueWorker RegistryLock RunningJobsTest
+            JobExecution LockRegistryContract QueueWorker RunningJobsTest
         </errorprone.exempt>
     </properties>
 
@@ -114,19 +107,6 @@
         <dependency>
             <groupId>org.springframework.data</groupId>
             <artifactId>spring-data-commons</artifactId>
-            <optional>true</optional>
-        </dependency>
-
-        <!-- The health API and the JSON mapper of Spring Boot 3. -->
-        <dependency>
-            <groupId>org.springframework.boot</groupId>
-            <artifactId>spring-boot-actuator</artifactId>
-            <version>${spring-boot3.version}</version>
-            <optional>true</optional>
-        </dependency>
-        <dependency>
-            <groupId>com.fasterxml.jackson.core</groupId>
-            <artifactId>jackson-databind</artifactId>
             <optional>true</optional>
         </dependency>
 
@@ -216,6 +196,19 @@
                             <Automatic-Module-Name>io.holdfast.spring</Automatic-Module-Name>
                         </manifestEntries>
                     </archive>
+                </configuration>
+            </plugin>
+            <plugin>
+                <groupId>com.github.siom79.japicmp</groupId>
+                <artifactId>japicmp-maven-plugin</artifactId>
+                <version>${japicmp.version}</version>
+                <configuration>
+                    <parameter>
+                        <!-- A private class of the baseline extends one from this package of Spring Boot 3. -->
+                        <ignoreMissingClassesByRegularExpressions>
+                            <expression>org[.]springframework[.]boot[.]actuate[.]health[.].*</expression>
+                        </ignoreMissingClassesByRegularExpressions>
+                    </parameter>
                 </configuration>
             </plugin>
         </plugins>

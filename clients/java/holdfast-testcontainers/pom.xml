@@ -13,13 +13,6 @@
     <name>Holdfast Testcontainers module</name>
     <description>Runs a Holdfast node in a container for tests</description>
 
-    <properties>
-        <!-- Classes without nullness annotations, which NullAway skips. Do not add to this list. -->
-        <nullaway.exempt>
-            HoldfastContainer HoldfastContainerConnectionDetailsFactory
-        </nullaway.exempt>
-    </properties>
-
     <dependencyManagement>
         <dependencies>
             <dependency>

@@ -19,9 +19,7 @@
         <maven.install.skip>true</maven.install.skip>
         <maven.deploy.skip>true</maven.deploy.skip>
         <!-- Classes without nullness annotations, which NullAway skips. Do not add to this list. -->
-        <nullaway.exempt>
-            Billing BillingApplication Customers Invoice Ledger MaintenanceWindow
-        </nullaway.exempt>
+        <nullaway.exempt>Customers</nullaway.exempt>
     </properties>
 
     <dependencyManagement>

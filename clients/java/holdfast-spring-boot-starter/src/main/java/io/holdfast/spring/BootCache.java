@@ -2,18 +2,15 @@ package io.holdfast.spring;
 
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.SpringBootVersion;
 import org.springframework.util.ClassUtils;
 
-/** Finds the optional classes and beans of Spring Boot's cache support, whose package depends on Boot's version. */
+/** Finds the optional classes and beans of Spring Boot's cache support. */
 final class BootCache {
 
     private BootCache() {}
 
     static String className(String simpleName) {
-        return SpringBootVersion.getVersion().startsWith("3.")
-                ? "org.springframework.boot.autoconfigure.cache." + simpleName
-                : "org.springframework.boot.cache.autoconfigure." + simpleName;
+        return "org.springframework.boot.cache.autoconfigure." + simpleName;
     }
 
     /** Returns whether a bean of the class is defined, without creating it. The class may be absent. */

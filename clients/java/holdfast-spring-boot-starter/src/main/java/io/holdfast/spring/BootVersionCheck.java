@@ -11,9 +11,9 @@ final class BootVersionCheck implements ApplicationContextInitializer<Configurab
     @Override
     public void initialize(ConfigurableApplicationContext context) {
         var version = SpringBootVersion.getVersion();
-        if (version.matches("(2|3\\.[0-4])\\..*")) {
+        if (version.matches("([23]|4\\.[01])\\..*")) {
             LoggerFactory.getLogger(BootVersionCheck.class)
-                    .warn("Holdfast does not support Spring Boot {}; upgrade to 3.5 or later", version);
+                    .warn("Holdfast does not support Spring Boot {}; upgrade to 4.2 or later", version);
         }
     }
 }

@@ -21,8 +21,7 @@ import org.springframework.core.ResolvableType;
  * Converts between the values and the entries of one cache. An entry consists of {@code #}, a fingerprint of the key and the
  * codec's format, and, unless the value is null, a line feed and the codec's bytes.
  *
- * <p>An entry is deliberately not JSON: versions of the starter that store plain JSON cannot check the fingerprint, and treat
- * what they cannot parse as a miss. Their entries are misses here, because they may have lost data.
+ * <p>An entry of any other form, such as plain JSON, is a miss, because it has no fingerprint.
  */
 final class CacheEntryFormat {
 

@@ -64,32 +64,21 @@ record CacheKey(String slot, String identity) {
     private record Part(Object slot, Object identity) {}
 
     private static Part part(Object value) {
-        if (value == null) {
-            return new Part(null, null);
-        }
-        if (value instanceof SimpleKey arguments) {
-            return sequence(
-                    "arguments", parts(Arrays.asList((Object[]) ReflectionUtils.getField(ARGUMENTS, arguments))));
-        }
-        if (value instanceof List<?> list) {
-            return sequence("List", parts(list));
-        }
+        return switch (value) {
+            case null -> new Part(null, null);
+            case SimpleKey arguments -> sequence("arguments", elements(ReflectionUtils.getField(ARGUMENTS, arguments)));
+            case List<?> list -> sequence("List", parts(list));
+            case Object array when array.getClass().isArray() -> sequence("array", elements(array));
+            case Object simple when BeanUtils.isSimpleValueType(simple.getClass()) -> scalar(simple);
+            case Set<?> set -> unordered("Set", set);
+            case Map<?, ?> map -> unordered("Map", map.entrySet());
+            case Map.Entry<?, ?> entry -> sequence("Entry", parts(Arrays.asList(entry.getKey(), entry.getValue())));
+            default -> composite(value);
+        };
+    }
+
+    private static Part composite(Object value) {
         var type = value.getClass();
-        if (type.isArray()) {
-            return sequence("array", parts(Arrays.asList(ObjectUtils.toObjectArray(value))));
-        }
-        if (BeanUtils.isSimpleValueType(type)) {
-            return scalar(value);
-        }
-        if (value instanceof Set<?> set) {
-            return unordered("Set", set);
-        }
-        if (value instanceof Map<?, ?> map) {
-            return unordered("Map", map.entrySet());
-        }
-        if (value instanceof Map.Entry<?, ?> entry) {
-            return sequence("Entry", parts(Arrays.asList(entry.getKey(), entry.getValue())));
-        }
         var composite = type.isRecord() ? ApplicationValueTypes.GENERAL.of(type) : BuiltInValueTypes.of(value);
         if (composite == null) {
             throw new IllegalArgumentException(
@@ -102,23 +91,20 @@ record CacheKey(String slot, String identity) {
 
     private static Part scalar(Object value) {
         var type = value.getClass().getName();
-        if (value instanceof Enum<?> constant) {
-            return new Part(
-                    constant.name(), List.of(constant.getDeclaringClass().getName(), constant.name()));
-        }
         var text = value.toString();
-        if (value instanceof Timestamp time) {
-            return new Part(text, List.of(type, time.toInstant().toString()));
-        }
-        if (value instanceof Date date) {
-            return new Part(Long.toString(date.getTime()), List.of(type, date.getTime()));
-        }
-        if (value instanceof Pattern pattern) {
-            return new Part(text, List.of(type, text, pattern.flags()));
-        }
-        boolean isInteger =
-                value instanceof Long || value instanceof Integer || value instanceof Short || value instanceof Byte;
-        return new Part(text, isInteger ? value : List.of(type, text));
+        return switch (value) {
+            case Enum<?> constant ->
+                new Part(constant.name(), List.of(constant.getDeclaringClass().getName(), constant.name()));
+            case Timestamp time -> new Part(text, List.of(type, time.toInstant().toString()));
+            case Date date -> new Part(Long.toString(date.getTime()), List.of(type, date.getTime()));
+            case Pattern pattern -> new Part(text, List.of(type, text, pattern.flags()));
+            case Long _, Integer _, Short _, Byte _ -> new Part(text, value);
+            default -> new Part(text, List.of(type, text));
+        };
+    }
+
+    private static List<Part> elements(Object array) {
+        return parts(Arrays.asList(ObjectUtils.toObjectArray(array)));
     }
 
     private static List<Part> parts(Collection<?> values) {

@@ -86,7 +86,7 @@ final class CacheStore {
         }
     }
 
-    /** A failure, as during an upgrade of the cluster, only costs the copies until a later attempt succeeds. */
+    /** A failure only costs the copies until a later attempt succeeds. */
     private void allowCopiesIfDue() {
         var due = allowCopiesAtNanos.get();
         if (due == null

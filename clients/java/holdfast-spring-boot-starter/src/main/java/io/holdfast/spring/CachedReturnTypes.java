@@ -76,21 +76,20 @@ final class CachedReturnTypes implements CacheResolver {
         if (value == null || !type.hasGenerics()) {
             return true;
         }
-        if (value instanceof Optional<?> optional) {
-            return isInstance(type.getGeneric(), optional.orElse(null));
-        }
-        if (value instanceof Map.Entry<?, ?> entry) {
-            var entryType = type.as(Map.Entry.class);
-            return isInstance(entryType.getGeneric(0), entry.getKey())
-                    && isInstance(entryType.getGeneric(1), entry.getValue());
-        }
-        if (value instanceof Map<?, ?> map) {
-            return areInstances(type.asMap().getGeneric(0), map.keySet())
-                    && areInstances(type.asMap().getGeneric(1), map.values());
-        }
-        if (value instanceof Iterable<?> elements) {
-            return areInstances(type.as(Iterable.class).getGeneric(), elements);
-        }
+        return switch (value) {
+            case Optional<?> optional -> isInstance(type.getGeneric(), optional.orElse(null));
+            case Map.Entry<?, ?> entry ->
+                isInstance(type.as(Map.Entry.class).getGeneric(0), entry.getKey())
+                        && isInstance(type.as(Map.Entry.class).getGeneric(1), entry.getValue());
+            case Map<?, ?> map ->
+                areInstances(type.asMap().getGeneric(0), map.keySet())
+                        && areInstances(type.asMap().getGeneric(1), map.values());
+            case Iterable<?> elements -> areInstances(type.as(Iterable.class).getGeneric(), elements);
+            default -> fieldsAreInstances(type, value);
+        };
+    }
+
+    private static boolean fieldsAreInstances(ResolvableType type, Object value) {
         var fields = new ArrayList<Field>();
         ReflectionUtils.doWithFields(type.toClass(), fields::add, CachedReturnTypes::isGenericState);
         return fields.stream()

@@ -26,7 +26,7 @@ final class ComposeConnectionDetailsFactory extends DockerComposeConnectionDetai
 
         ComposeConnectionDetails(RunningService service) {
             super(service);
-            nodes = List.of("http://" + service.host() + ":" + service.ports().get(PORT));
+            nodes = List.of("http://" + service.host() + ":" + service.ports().getTcp(PORT));
         }
 
         @Override

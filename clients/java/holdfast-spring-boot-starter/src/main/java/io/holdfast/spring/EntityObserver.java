@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 
 /** Warns about the reads and writes of a session factory that can lose an update despite a lock. */
-@SuppressWarnings({"deprecation", "removal"}) // uses the methods that Hibernate 6 and 7 have in common
 final class EntityObserver
         implements PostLoadEventListener,
                 InitializeCollectionEventListener,
@@ -49,9 +48,7 @@ final class EntityObserver
         for (var factory :
                 beans.getBeansOfType(EntityManagerFactory.class, false, false).values()) {
             LockWarnings.inspect(() -> {
-                var listeners = factory.unwrap(SessionFactoryImplementor.class)
-                        .getEventEngine()
-                        .getListenerRegistry();
+                var listeners = factory.unwrap(SessionFactoryImplementor.class).getEventListenerRegistry();
                 var observer = new EntityObserver();
                 listeners.getEventListenerGroup(EventType.POST_LOAD).appendListener(observer);
                 listeners.getEventListenerGroup(EventType.INIT_COLLECTION).appendListener(observer);
@@ -175,10 +172,5 @@ final class EntityObserver
                     attribute.entity(),
                     attribute.name());
         }
-    }
-
-    @Override
-    public boolean requiresPostCommitHandling(EntityPersister persister) {
-        return false;
     }
 }

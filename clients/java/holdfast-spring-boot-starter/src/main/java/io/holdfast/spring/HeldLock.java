@@ -14,7 +14,7 @@ import org.springframework.util.Assert;
 final class HeldLock {
 
     private static final ThreadLocal<Deque<HeldLock>> OF_THREAD = ThreadLocal.withInitial(ConcurrentLinkedDeque::new);
-    private static final ThreadLocal<Boolean> IS_ACQUIRING = ThreadLocal.withInitial(() -> false);
+    private static final ScopedValue<HoldfastLock> ACQUIRING = ScopedValue.newInstance();
 
     final HoldfastLock lock;
     final long token;
@@ -39,14 +39,14 @@ final class HeldLock {
                 .filter(held -> Objects.equals(held.lock.name(), lock.name()))
                 .findFirst();
         earlier.ifPresent(HeldLock::requireHeld); // a retry must not replace the lock that its caller has lost
-        IS_ACQUIRING.set(true);
         try {
-            lock.lockWithin(wait);
+            ScopedValue.where(ACQUIRING, lock).call(() -> {
+                lock.lockWithin(wait);
+                return lock;
+            });
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while waiting for the lock " + lock.name(), e);
-        } finally {
-            IS_ACQUIRING.remove();
         }
         var held = new HeldLock(lock, earlier.isPresent());
         held.ownerLocks.add(held);
@@ -55,7 +55,7 @@ final class HeldLock {
 
     /** Distinguishes these acquisitions from an application's direct calls of a lock. */
     static boolean isAcquiring() {
-        return IS_ACQUIRING.get();
+        return ACQUIRING.isBound();
     }
 
     static boolean existsOnThread() {

@@ -40,17 +40,13 @@ final class HibernateValues {
     /** @param keepsComparator false if the field does not need the comparator, which may be impossible to cache */
     static Object copy(Object collection, boolean keepsComparator) {
         requireLoaded(collection, ((PersistentCollection<?>) collection).getRole());
-        if (collection instanceof Map<?, ?> map) {
-            return keepsComparator && map instanceof SortedMap<?, ?> sorted
-                    ? new TreeMap<>(sorted)
-                    : new LinkedHashMap<>(map);
-        }
-        if (collection instanceof Set<?> set) {
-            return keepsComparator && set instanceof SortedSet<?> sorted
-                    ? new TreeSet<>(sorted)
-                    : new LinkedHashSet<>(set);
-        }
-        return new ArrayList<>((Collection<?>) collection);
+        return switch (collection) {
+            case SortedMap<?, ?> sorted when keepsComparator -> new TreeMap<>(sorted);
+            case SortedSet<?> sorted when keepsComparator -> new TreeSet<>(sorted);
+            case Map<?, ?> map -> new LinkedHashMap<>(map);
+            case Set<?> set -> new LinkedHashSet<>(set);
+            default -> new ArrayList<>((Collection<?>) collection);
+        };
     }
 
     private static void requireLoaded(Object association, @Nullable String name) {

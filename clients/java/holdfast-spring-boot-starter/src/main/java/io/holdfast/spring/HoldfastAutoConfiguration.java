@@ -4,12 +4,10 @@ import io.holdfast.client.Holdfast;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.ssl.SslBundles;
@@ -47,12 +45,6 @@ public final class HoldfastAutoConfiguration {
     @Bean
     CacheWatches holdfastCacheWatches(ConfigurableListableBeanFactory beans, HoldfastClientProperties properties) {
         return new CacheWatches(beans, properties.namePrefix());
-    }
-
-    @Bean
-    @ConditionalOnProperty(name = "holdfast.client.cache.enabled", havingValue = "true")
-    static BeanFactoryPostProcessor holdfastJacksonCheck() {
-        return beans -> MessageMapper.requireJackson3("holdfast.client.cache.enabled", beans.getBeanClassLoader());
     }
 
     @Configuration(proxyBeanMethods = false)

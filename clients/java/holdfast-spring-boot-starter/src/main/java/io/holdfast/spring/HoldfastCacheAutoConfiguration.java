@@ -24,10 +24,7 @@ import org.springframework.core.env.Environment;
 /** Configures a {@link HoldfastCacheManager} if it is enabled and the application defines no cache manager. */
 @AutoConfiguration(
         after = HoldfastAutoConfiguration.class,
-        beforeName = {
-            "org.springframework.boot.autoconfigure.cache.CacheAutoConfiguration", // Spring Boot 3
-            "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration"
-        })
+        beforeName = "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration")
 @ConditionalOnProperty(name = "holdfast.client.cache.enabled", havingValue = "true")
 @ConditionalOnMissingBean(value = CacheManager.class, name = "cacheResolver")
 @EnableConfigurationProperties({HoldfastClientProperties.class, HoldfastCacheProperties.class})

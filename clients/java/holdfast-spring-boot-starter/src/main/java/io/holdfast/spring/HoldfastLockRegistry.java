@@ -1,7 +1,6 @@
 package io.holdfast.spring;
 
 import io.holdfast.client.Holdfast;
-import io.holdfast.client.HoldfastLock;
 import io.holdfast.client.Locks;
 import java.time.Duration;
 import org.springframework.integration.support.locks.DistributedLock;
@@ -9,7 +8,7 @@ import org.springframework.integration.support.locks.ExpirableLockRegistry;
 import org.springframework.integration.support.locks.RenewableLockRegistry;
 
 /**
- * A lock registry for Spring Integration 7. A lock is held until it is unlocked or the session ends. Only locks that
+ * A lock registry for Spring Integration. A lock is held until it is unlocked or the session ends. Only locks that
  * were acquired with a time to live need renewal.
  *
  * <p>The loss of a lock is reported once to the owning thread: {@code tryLock} returns {@code false}, and the other
@@ -43,8 +42,8 @@ public final class HoldfastLockRegistry
         return lock(lockKey);
     }
 
-    private TtlLock lock(Object key) {
-        return new TtlLock(this, locks.lock(names.of(key)));
+    private RegistryLock lock(Object key) {
+        return new RegistryLock(this, locks.lock(names.of(key)));
     }
 
     /** Restarts the lock's time to live, if it has one. */
@@ -62,12 +61,4 @@ public final class HoldfastLockRegistry
     /** Does nothing, because this registry does not cache locks. */
     @Override
     public void expireUnusedOlderThan(long age) {}
-
-    /** Adds the interface that Spring Integration 6 lacks. */
-    private static final class TtlLock extends RegistryLock implements DistributedLock {
-
-        TtlLock(HoldfastLockRegistry registry, HoldfastLock lock) {
-            super(registry, lock);
-        }
-    }
 }

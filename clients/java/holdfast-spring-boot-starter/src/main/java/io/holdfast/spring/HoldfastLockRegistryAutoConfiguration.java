@@ -4,40 +4,21 @@ import io.holdfast.client.Holdfast;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
-import org.springframework.integration.support.locks.DistributedLock;
 import org.springframework.integration.support.locks.LockRegistry;
 
-/** Auto-configures a lock registry for Spring Integration 6 or 7 unless the application defines one. */
+/** Auto-configures a lock registry for Spring Integration unless the application defines one. */
 @AutoConfiguration(after = HoldfastAutoConfiguration.class)
 @ConditionalOnClass(LockRegistry.class)
 @ConditionalOnSingleCandidate(Holdfast.class)
 @EnableConfigurationProperties(HoldfastClientProperties.class)
 public final class HoldfastLockRegistryAutoConfiguration {
 
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(DistributedLock.class)
-    static class Integration7 {
-
-        @Bean
-        @ConditionalOnMissingBean(LockRegistry.class)
-        HoldfastLockRegistry holdfastLockRegistry(Holdfast holdfast, HoldfastClientProperties properties) {
-            return new HoldfastLockRegistry(holdfast, properties.namePrefix());
-        }
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnMissingClass("org.springframework.integration.support.locks.DistributedLock")
-    static class Integration6 {
-
-        @Bean
-        @ConditionalOnMissingBean(LockRegistry.class)
-        Integration6LockRegistry holdfastLockRegistry(Holdfast holdfast, HoldfastClientProperties properties) {
-            return new Integration6LockRegistry(holdfast, properties.namePrefix());
-        }
+    @Bean
+    @ConditionalOnMissingBean(LockRegistry.class)
+    HoldfastLockRegistry holdfastLockRegistry(Holdfast holdfast, HoldfastClientProperties properties) {
+        return new HoldfastLockRegistry(holdfast, properties.namePrefix());
     }
 }

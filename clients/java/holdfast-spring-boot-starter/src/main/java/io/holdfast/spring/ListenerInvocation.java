@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** A running call of a listener method, which is interrupted if one of its deliveries ends or the listener is stopped. */
 final class ListenerInvocation implements AutoCloseable {
 
-    private static final ThreadLocal<@Nullable ListenerInvocation> CURRENT = new ThreadLocal<>();
+    private static final ScopedValue<ListenerInvocation> CURRENT = ScopedValue.newInstance();
 
     private final Thread thread = Thread.currentThread();
     private final List<ReceivedMessage> messages;
@@ -15,19 +15,19 @@ final class ListenerInvocation implements AutoCloseable {
     private boolean isInterrupted;
     private boolean isClosed;
 
-    private ListenerInvocation(List<ReceivedMessage> messages) {
+    ListenerInvocation(List<ReceivedMessage> messages) {
         this.messages = messages;
     }
 
-    static ListenerInvocation begin(List<ReceivedMessage> messages) {
-        var invocation = new ListenerInvocation(messages);
-        CURRENT.set(invocation);
-        return invocation;
+    /** Calls the method, during which this invocation is the {@linkplain #current current} one. */
+    @Nullable
+    Object call(ListenerMethod method) throws Exception {
+        return ScopedValue.where(CURRENT, this).call(() -> method.call(messages));
     }
 
     /** Returns the invocation that runs on the current thread, if any. */
     static @Nullable ListenerInvocation current() {
-        return CURRENT.get();
+        return CURRENT.isBound() ? CURRENT.get() : null;
     }
 
     boolean includes(ReceivedMessage message) {
@@ -59,7 +59,6 @@ final class ListenerInvocation implements AutoCloseable {
         if (!isClosed) {
             isClosed = true;
             wasLost = messages.stream().anyMatch(ReceivedMessage::isLost);
-            CURRENT.remove();
             Thread.interrupted();
         }
     }

@@ -1,6 +1,5 @@
 package io.holdfast.spring;
 
-import jakarta.persistence.EntityManager;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  * An entity that was loaded before a lock was acquired. {@code EntityManager.refresh} cannot update it safely: that
  * discards pending changes, also of associated entities, and disconnects collections that the caller still uses.
  */
-@SuppressWarnings({"deprecation", "removal"}) // uses the methods that Hibernate 6 and 7 have in common
 final class LoadedEntity {
 
     private final EventSource session;
@@ -246,6 +244,7 @@ final class LoadedEntity {
     }
 
     /** Returns whether a loaded collection differs from the database. One with pending changes causes a warning instead. */
+    @SuppressWarnings("removal") // the mapping model has no counterpart of TypedValue
     private boolean isOutdated(PersistentCollection<?> collection) {
         var state = session.getPersistenceContextInternal().getCollectionEntry(collection);
         var mapping = state == null ? null : state.getLoadedPersister();
@@ -271,8 +270,7 @@ final class LoadedEntity {
                 .substring(mapping.getOwnerEntityPersister().getEntityName().length() + 1);
         var query = "select x, %s from %s e join e.%s x where e = :owner"
                 .formatted(mapping.hasIndex() ? "index(x)" : "0", typeName(), path);
-        EntityManager entities = session;
-        for (var row : entities.createQuery(query, Object[].class)
+        for (var row : session.createQuery(query, Object[].class)
                 .setParameter("owner", entity)
                 .getResultList()) {
             surplus.merge(comparable(mapping, row[0], row[1]), -1, Integer::sum);
@@ -280,6 +278,7 @@ final class LoadedEntity {
         return surplus.values().stream().anyMatch(count -> count != 0);
     }
 
+    @SuppressWarnings("removal")
     private static List<TypedValue> comparable(CollectionPersister mapping, Object element, Object index) {
         var value = new TypedValue(mapping.getElementType(), element);
         return mapping.hasIndex() ? List.of(value, new TypedValue(mapping.getIndexType(), index)) : List.of(value);

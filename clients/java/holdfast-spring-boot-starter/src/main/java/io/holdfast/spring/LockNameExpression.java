@@ -1,6 +1,7 @@
 package io.holdfast.spring;
 
 import java.lang.reflect.Method;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -95,11 +96,12 @@ final class LockNameExpression {
     }
 
     private static Stream<Object> elements(@Nullable Object value) {
-        if (!isPlural(value)) {
-            return Stream.of(value == null ? "null" : value);
-        }
-        var array = value instanceof Collection<?> collection ? collection.toArray() : ObjectUtils.toObjectArray(value);
-        return Stream.of(array).flatMap(LockNameExpression::elements);
+        return switch (value) {
+            case null -> Stream.of("null");
+            case Collection<?> collection -> collection.stream().flatMap(LockNameExpression::elements);
+            case Object array when isPlural(array) -> elements(Arrays.asList(ObjectUtils.toObjectArray(array)));
+            default -> Stream.of(value);
+        };
     }
 
     private String text(Object value) {

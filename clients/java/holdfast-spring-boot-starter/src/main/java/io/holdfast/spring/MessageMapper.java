@@ -1,61 +1,29 @@
 package io.holdfast.spring;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.holdfast.client.Content;
 import io.holdfast.client.Message;
 import io.holdfast.client.ReceivedMessage;
-import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.Collection;
-import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.ResolvableType;
 import org.springframework.messaging.support.MessageBuilder;
 import org.springframework.util.Assert;
-import org.springframework.util.ClassUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Converts between objects and message bodies with the application's Jackson mapper. Only the nested classes refer to
- * Jackson, because either version may be absent.
- */
-abstract class MessageMapper {
+/** Converts between objects and message bodies with the application's Jackson mapper. */
+record MessageMapper(JsonMapper json) {
 
-    private static final String JACKSON_3 = "tools.jackson.databind.json.JsonMapper";
-    private static final String JACKSON_2 = "com.fasterxml.jackson.databind.ObjectMapper";
-
-    /** Uses the Jackson 3 bean (Spring Boot 4), else the Jackson 2 bean (Spring Boot 3), else a default mapper. */
-    static MessageMapper of(ConfigurableListableBeanFactory beans) {
-        var loader = beans.getBeanClassLoader();
-        var mapper = ClassUtils.isPresent(JACKSON_3, loader) ? Jackson3.find(beans) : null;
-        if (mapper == null && ClassUtils.isPresent(JACKSON_2, loader)) {
-            mapper = Jackson2.find(beans);
-        }
-        if (mapper != null) {
-            return mapper;
-        }
-        requireJackson3("a queue listener or HoldfastTemplate without a mapper bean", loader);
-        return Jackson3.withDefaults();
-    }
-
-    /** Fails if Jackson 3 was excluded, or if dependency management has downgraded its annotations. */
-    static void requireJackson3(String feature, ClassLoader loader) {
-        try {
-            ClassUtils.forName(JACKSON_3, loader);
-            Jackson3.checkLinkage();
-        } catch (ClassNotFoundException | LinkageError e) {
-            throw new IllegalStateException(
-                    feature + " requires Jackson 3, which cannot be loaded (" + e + ");"
-                            + " do not exclude tools.jackson.core:jackson-databind,"
-                            + " and use com.fasterxml.jackson.core:jackson-annotations 2.21 or later",
-                    e);
-        }
+    /** Uses a default mapper if the application has no unique or primary one. */
+    static MessageMapper of(BeanFactory beans) {
+        return new MessageMapper(beans.getBeanProvider(JsonMapper.class)
+                .getIfUnique(() -> JsonMapper.builder().findAndAddModules().build()));
     }
 
     /** Converts anything that the application sends or a listener returns. */
-    final Message message(Object body) {
+    Message message(Object body) {
         if (body instanceof org.springframework.messaging.Message<?> spring) {
             var payload = QueueHeaders.withContentType(spring.getPayload(), spring.getHeaders());
             return QueueHeaders.copy(spring.getHeaders(), message(payload));
@@ -77,25 +45,25 @@ abstract class MessageMapper {
     }
 
     private Content write(Object body) {
-        if (body instanceof Content content) {
-            return content;
-        }
-        if (body instanceof String text) {
-            return Content.text(text);
-        }
-        if (body instanceof byte[] bytes) {
-            return new Content("application/octet-stream", bytes);
-        }
+        return switch (body) {
+            case Content content -> content;
+            case String text -> Content.text(text);
+            case byte[] bytes -> new Content("application/octet-stream", bytes);
+            case null, default -> writeJson(body);
+        };
+    }
+
+    private Content writeJson(Object body) {
         requirePlainValue(body);
         try {
-            return new Content("application/json", writeJson(body));
-        } catch (IOException e) {
+            return new Content("application/json", json.writeValueAsBytes(body));
+        } catch (JacksonException e) {
             throw new IllegalArgumentException(
                     "cannot write " + body.getClass().getName() + " as JSON: " + e.getMessage(), e);
         }
     }
 
-    final Object read(Content body, Type type) {
+    Object read(Content body, Type type) {
         if (type == Content.class) {
             return body;
         }
@@ -106,8 +74,10 @@ abstract class MessageMapper {
             return body.bytes();
         }
         try {
-            return readJson(body.bytes(), type);
-        } catch (IOException e) {
+            return json.readValue(body.bytes(), json.constructType(type));
+        } catch (InvalidDefinitionException e) {
+            throw new UnreadableTypeException(type, e);
+        } catch (JacksonException e) {
             throw new UnprocessableMessageException(
                     "cannot convert the body to " + type.getTypeName() + ": " + e.getMessage(), e);
         }
@@ -119,7 +89,7 @@ abstract class MessageMapper {
      *
      * @throws UnreadableTypeException if they cannot
      */
-    final void requireReadable(ResolvableType type) {
+    void requireReadable(ResolvableType type) {
         var problem = probe("{\"\":0,", type);
         if (problem != null && probe("0.5", type) != null) {
             throw problem;
@@ -132,89 +102,12 @@ abstract class MessageMapper {
         }
     }
 
-    private UnreadableTypeException probe(String json, ResolvableType type) {
+    private UnreadableTypeException probe(String text, ResolvableType type) {
         try {
-            read(Content.jsonText(json), type.getType());
+            read(Content.jsonText(text), type.getType());
             return null;
         } catch (RuntimeException e) {
             return e instanceof UnreadableTypeException problem ? problem : null;
-        }
-    }
-
-    abstract byte[] writeJson(Object value) throws IOException;
-
-    abstract Object readJson(byte[] json, Type type) throws IOException;
-
-    private static final class Jackson3 extends MessageMapper {
-
-        private final JsonMapper mapper;
-
-        Jackson3(JsonMapper mapper) {
-            this.mapper = mapper;
-        }
-
-        static MessageMapper find(ListableBeanFactory beans) {
-            var bean = beans.getBeanProvider(JsonMapper.class).getIfUnique();
-            return bean == null ? null : new Jackson3(bean);
-        }
-
-        static MessageMapper withDefaults() {
-            return new Jackson3(JsonMapper.builder().findAndAddModules().build());
-        }
-
-        /** Jackson loads some annotation classes only when it first inspects a type. */
-        static void checkLinkage() {
-            record Probe(int value) {}
-            new JsonMapper().convertValue(new Probe(1), Probe.class);
-        }
-
-        @Override
-        byte[] writeJson(Object value) throws IOException {
-            try {
-                return mapper.writeValueAsBytes(value);
-            } catch (JacksonException e) {
-                throw new IOException(e.getMessage(), e);
-            }
-        }
-
-        @Override
-        Object readJson(byte[] json, Type type) throws IOException {
-            try {
-                return mapper.readValue(json, mapper.constructType(type));
-            } catch (InvalidDefinitionException e) {
-                throw new UnreadableTypeException(type, e);
-            } catch (JacksonException e) {
-                throw new IOException(e.getMessage(), e);
-            }
-        }
-    }
-
-    private static final class Jackson2 extends MessageMapper {
-
-        private final ObjectMapper mapper;
-
-        Jackson2(ObjectMapper mapper) {
-            this.mapper = mapper;
-        }
-
-        static MessageMapper find(ListableBeanFactory beans) {
-            var bean = beans.getBeanProvider(ObjectMapper.class).getIfUnique();
-            // The mappers for XML and YAML are subclasses of ObjectMapper.
-            return bean != null && "JSON".equals(bean.getFactory().getFormatName()) ? new Jackson2(bean) : null;
-        }
-
-        @Override
-        byte[] writeJson(Object value) throws IOException {
-            return mapper.writeValueAsBytes(value);
-        }
-
-        @Override
-        Object readJson(byte[] json, Type type) throws IOException {
-            try {
-                return mapper.readValue(json, mapper.constructType(type));
-            } catch (com.fasterxml.jackson.databind.exc.InvalidDefinitionException e) {
-                throw new UnreadableTypeException(type, e);
-            }
         }
     }
 }

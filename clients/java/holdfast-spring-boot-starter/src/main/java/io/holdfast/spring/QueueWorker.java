@@ -255,7 +255,7 @@ final class QueueWorker implements Runnable {
             return false;
         }
         method = target.method();
-        var running = ListenerInvocation.begin(messages);
+        var running = new ListenerInvocation(messages);
         invocation = running;
         Throwable problem = null;
         try (running) {
@@ -266,7 +266,7 @@ final class QueueWorker implements Runnable {
                 return false;
             }
             observation(messages).observeChecked(() -> {
-                var result = method.call(messages);
+                var result = running.call(method);
                 running.close(); // a loss must not discard the result of committed work
                 if (isCancelled) {
                     thread.interrupt();

@@ -6,15 +6,15 @@ import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.Lock;
+import org.springframework.integration.support.locks.DistributedLock;
 
 /** Adapts a Holdfast lock to the way in which Spring Integration reports a lost lock. */
-class RegistryLock implements Lock {
+final class RegistryLock implements DistributedLock {
 
-    private final Object registry;
+    private final HoldfastLockRegistry registry;
     private final HoldfastLock lock;
 
-    RegistryLock(Object registry, HoldfastLock lock) {
+    RegistryLock(HoldfastLockRegistry registry, HoldfastLock lock) {
         this.registry = registry;
         this.lock = lock;
     }
@@ -24,6 +24,7 @@ class RegistryLock implements Lock {
         reportingLoss(lock::lock);
     }
 
+    @Override
     public void lock(Duration ttl) {
         reportingLoss(() -> lock.lock(ttl));
     }
@@ -43,6 +44,7 @@ class RegistryLock implements Lock {
         return lock.tryLock(time, unit);
     }
 
+    @Override
     public boolean tryLock(Duration waitTime, Duration ttl) throws InterruptedException {
         return lock.tryLock(waitTime, ttl);
     }
@@ -69,7 +71,7 @@ class RegistryLock implements Lock {
     @Override
     public boolean equals(Object other) {
         return other instanceof RegistryLock that
-                && that.registry == registry
+                && that.registry.equals(registry)
                 && that.lock.name().equals(lock.name());
     }
 

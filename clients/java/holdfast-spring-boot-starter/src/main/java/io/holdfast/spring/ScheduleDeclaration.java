@@ -86,9 +86,9 @@ record ScheduleDeclaration(String name, String template, String method, Schedule
         return settings.equals(other.settings) && body.equals(other.body);
     }
 
-    /** Returns whether an occurrence comes from this annotation in any instance. Those of 0.1.0-M8 have no template. */
+    /** Returns whether an occurrence comes from this annotation in any instance. */
     boolean isSourceOf(Map<String, String> attributes) {
-        return method.equals(attributes.get(METHOD)) && template.equals(attributes.getOrDefault(TEMPLATE, template));
+        return method.equals(attributes.get(METHOD)) && template.equals(attributes.get(TEMPLATE));
     }
 
     /** Returns attributes like those of an occurrence. */

@@ -3,14 +3,19 @@ package io.holdfast.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.client.Content;
+import io.holdfast.client.EntryOptions;
 import io.holdfast.client.Holdfast;
+import io.holdfast.client.SharedCache;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.cache.Cache;
@@ -109,6 +114,37 @@ abstract class CacheContract {
         cache.put("a", 1);
         cache.invalidate();
         assertThat(remote.get("a")).isNull();
+    }
+
+    private SharedCache rawEntries() {
+        cache.clear(); // creates the cache
+        return processes().getFirst().cache(name);
+    }
+
+    @Test
+    void entryOfAnotherFormatIsAMissAndIsCleared() {
+        var entries = rawEntries();
+        entries.put("a", Content.jsonText("\"old\""), EntryOptions.defaults().tags("spring"));
+        assertThat(cache.get("a")).isNull();
+        cache.clear();
+        assertThat(entries.get("a")).isEmpty();
+    }
+
+    @Test
+    void evictionDuringTheReloadOfAnUnreadableEntryIsNotLost() {
+        var entries = rawEntries();
+        Supplier<String> loader = () -> {
+            entries.delete("a");
+            return "outdated";
+        };
+        entries.put("a", Content.jsonText("\"old\""));
+        assertThat(cache.get("a", loader::get)).isEqualTo("outdated");
+        assertThat(entries.get("a")).isEmpty();
+        entries.put("a", Content.jsonText("\"old\""));
+        assertThat(cache.retrieve("a", () -> CompletableFuture.supplyAsync(loader))
+                        .join())
+                .isEqualTo("outdated");
+        assertThat(entries.get("a")).isEmpty();
     }
 
     @Test

@@ -16,7 +16,7 @@ class ComposeConnectionDetailsFactoryTest {
 
     private static HoldfastConnectionDetails details(String image) {
         var ports = mock(ConnectionPorts.class);
-        when(ports.get(8080)).thenReturn(32768);
+        when(ports.getTcp(8080)).thenReturn(32768);
         var service = mock(RunningService.class);
         when(service.image()).thenReturn(ImageReference.of(image));
         when(service.host()).thenReturn("127.0.0.1");

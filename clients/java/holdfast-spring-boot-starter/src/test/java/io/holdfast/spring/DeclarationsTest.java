@@ -1,12 +1,10 @@
 package io.holdfast.spring;
 
-import static io.holdfast.spring.Applications.assertStartupFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.holdfast.client.FakeNode;
 import io.holdfast.client.LockMode;
 import io.holdfast.client.ReceivedMessage;
@@ -304,11 +302,9 @@ class DeclarationsTest {
     }
 
     @Test
-    void bothJacksonVersionsRefuseOnlyUnconstructibleTypes() {
-        for (var runner : List.of(application, application.withBean(ObjectMapper.class, ObjectMapper::new))) {
-            runner.withBean(UnusualTypes.class)
-                    .run(context -> assertThat(context).hasNotFailed());
-            assertStartupFails(runner.withBean(InterfaceBody.class), "cannot construct");
-        }
+    void unusualButConstructibleTypesAreAccepted() {
+        application
+                .withBean(UnusualTypes.class)
+                .run(context -> assertThat(context).hasNotFailed());
     }
 }

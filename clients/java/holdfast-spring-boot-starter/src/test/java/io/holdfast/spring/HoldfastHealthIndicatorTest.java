@@ -24,7 +24,6 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 
-/** Tests the health indicator for Spring Boot 4. */
 class HoldfastHealthIndicatorTest {
 
     private FakeNode node;

@@ -18,7 +18,6 @@ import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.messaging.support.MessageBuilder;
 import org.springframework.scheduling.annotation.Async;
@@ -158,15 +157,6 @@ class QueueConfigurationTest {
                 .withBean("second", Holdfast.class, () -> Holdfast.connect(node.address()));
         twoClients.run(context -> assertThat(context).hasNotFailed());
         assertStartupFails(twoClients.withBean(Orders.class), "found 2: first,second");
-    }
-
-    @Test
-    void missingJacksonFailsStartupOnlyIfAFeatureNeedsIt() {
-        var withoutJackson = application.withClassLoader(new FilteredClassLoader("tools.jackson"));
-        withoutJackson.run(context -> assertThat(context).hasNotFailed());
-        assertStartupFails(withoutJackson.withBean(Orders.class), "requires Jackson 3");
-        assertStartupFails(
-                withoutJackson.withPropertyValues("holdfast.client.cache.enabled=true"), "requires Jackson 3");
     }
 
     @Test

@@ -174,11 +174,10 @@ class ScheduleRouterTest {
             ready.add(Map.of("id", schedule, "receipt", schedule, "attributes", attributes));
         }
         var own = Purge.class.getName() + ".accept";
-        Map.of("own", own, "namesake", "com.example.Purge.accept").forEach((id, method) -> {
-            var attributes = Map.of("schedule", "elsewhere", "schedule-declared", "true", "schedule-method", method);
-            ready.add(Map.of("id", id, "receipt", id, "attributes", attributes));
-        });
-        send("earlier-starter", "purge");
+        Map.of("own", own, "namesake", "com.example.Purge.accept")
+                .forEach((id, method) ->
+                        sendDeclared(id, Map.of("schedule-method", method, "schedule-template", "purge")));
+        send("undeclared", "purge");
         send("api", "other");
         send("plain", "");
         Applications.connectedTo(node.address())
@@ -186,11 +185,7 @@ class ScheduleRouterTest {
                 .run(context -> eventually(() -> calls.contains("purge for plain")));
         assertThat(calls)
                 .containsExactly(
-                        "purge for purge",
-                        "purge for own",
-                        "purge for earlier-starter",
-                        "purge for api",
-                        "purge for plain");
+                        "purge for purge", "purge for own", "purge for undeclared", "purge for api", "purge for plain");
         assertThat(failureOf("namesake")).contains("no running listener method");
         assertThat(failureOf("deleted")).contains("no running listener method");
         assertThat(node.calls("/schedules/purge").get(0).text())
@@ -201,15 +196,15 @@ class ScheduleRouterTest {
     void methodRunsForItsSchedulesOfOtherInstancesButNotForAFormerName() {
         var method = Closing.class.getName() + ".close";
         sendDeclared("shut-eu", Map.of("schedule-method", method, "schedule-template", "shut-${market}"));
+        sendDeclared("no-template", Map.of("schedule-method", method));
         sendDeclared("close-us", Map.of("schedule-method", method, "schedule-template", "close-${market}"));
-        sendDeclared("close-of-m8", Map.of("schedule-method", method));
         Applications.connectedTo(node.address())
                 .withPropertyValues("market=eu")
                 .withBean(Closing.class, () -> new Closing(calls))
-                .run(context -> eventually(() -> calls.contains("close-of-m8")));
-        assertThat(calls).containsExactly("close-us", "close-of-m8");
+                .run(context -> eventually(() -> calls.contains("close-us")));
+        assertThat(calls).containsExactly("close-us");
         assertThat(failureOf("shut-eu")).contains("no running listener method");
-        // Instances of 0.1.0-M8 compare the whole of schedule-method, so it must not contain the template.
+        assertThat(failureOf("no-template")).contains("no running listener method");
         assertThat(node.calls("/schedules/close-eu").get(0).text())
                 .contains("\"schedule-method\":\"" + method + '"', "\"schedule-template\":\"close-${market}\"");
     }

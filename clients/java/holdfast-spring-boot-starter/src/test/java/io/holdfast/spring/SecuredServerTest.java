@@ -33,6 +33,7 @@ import net.javacrumbs.shedlock.test.support.AbstractExtensibleLockProviderIntegr
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -47,7 +48,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
  * leases, so they run last and one at a time.
  */
 @Isolated("other tests would delay those with short leases")
-class SecuredServerTest extends ServerTest {
+class SecuredServerTest extends ServerFixture {
 
     @AutoClose
     private FakeNode collector;
@@ -80,14 +81,7 @@ class SecuredServerTest extends ServerTest {
                         .withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class))
                         .withBean(ObservationRegistry.class, SecuredServerTest::tracing)
                         .withPropertyValues(certificate.trustProperties())
-                        .withPropertyValues(
-                                "holdfast.client.key-file=" + token,
-                                "holdfast.client.cache.defaults.local-copies=true");
-            }
-
-            @Override
-            CacheOptions cacheOptions() {
-                return CacheOptions.defaults().localCopies(true);
+                        .withPropertyValues("holdfast.client.key-file=" + token);
             }
         };
     }
@@ -104,6 +98,72 @@ class SecuredServerTest extends ServerTest {
                 .observationHandler(new PropagatingSenderTracingObservationHandler<>(tracer, propagator))
                 .observationHandler(new PropagatingReceiverTracingObservationHandler<>(tracer, propagator));
         return registry;
+    }
+
+    @Nested
+    @Execution(ExecutionMode.CONCURRENT)
+    class Queues extends QueueContract {
+
+        @Override
+        TestNode node() {
+            return node;
+        }
+    }
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class Listeners extends ListenerContract {
+
+        @Override
+        TestNode node() {
+            return node;
+        }
+    }
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class Caches extends CacheContract {
+
+        @Override
+        CacheOptions options() {
+            return CacheOptions.defaults().localCopies(true);
+        }
+
+        @Override
+        List<Holdfast> processes() {
+            return List.of(holdfast, other);
+        }
+    }
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class CacheTransactions extends CacheTransactionContract {
+
+        @Override
+        CacheOptions options() {
+            return CacheOptions.defaults().localCopies(true);
+        }
+
+        @Override
+        Holdfast holdfast() {
+            return holdfast;
+        }
+    }
+
+    @Nested
+    @Tag("prove")
+    @Execution(ExecutionMode.SAME_THREAD)
+    class CachedMethods extends CachedMethodsContract {
+
+        @Override
+        CacheOptions options() {
+            return CacheOptions.defaults().localCopies(true);
+        }
+
+        @Override
+        Holdfast holdfast() {
+            return holdfast;
+        }
     }
 
     @Nested

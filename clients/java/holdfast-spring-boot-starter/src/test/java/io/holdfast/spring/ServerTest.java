@@ -9,12 +9,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -26,57 +22,12 @@ import org.springframework.integration.leader.event.DefaultLeaderEventPublisher;
 import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Tests the adapters against a real node. {@link SecuredServerTest} repeats these tests, and adds the others. */
-@TestClassOrder(ClassOrderer.OrderAnnotation.class)
-@Execution(ExecutionMode.CONCURRENT)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class ServerTest {
+/** Tests caches and crashes against a real node with the default settings. {@link SecuredServerTest} has the other tests. */
+class ServerTest extends ServerFixture {
 
-    TestNode node;
-
-    ServerCluster server;
-    Holdfast holdfast;
-    Holdfast other;
-
+    @Override
     TestNode startNode(Path directory) throws Exception {
         return new TestNode(new ServerCluster(1));
-    }
-
-    @BeforeAll
-    void start(@TempDir Path directory) throws Exception {
-        node = startNode(directory);
-        server = node.server;
-        holdfast = server.client().build();
-        other = server.client().build();
-    }
-
-    @AfterAll
-    void stop() {
-        if (server != null) {
-            holdfast.close(Duration.ZERO);
-            other.close(Duration.ZERO);
-            node.close();
-        }
-    }
-
-    @Nested
-    @Execution(ExecutionMode.CONCURRENT)
-    class Queues extends QueueContract {
-
-        @Override
-        TestNode node() {
-            return node;
-        }
-    }
-
-    @Nested
-    @Execution(ExecutionMode.SAME_THREAD)
-    class Listeners extends ListenerContract {
-
-        @Override
-        TestNode node() {
-            return node;
-        }
     }
 
     @Nested
@@ -96,7 +47,7 @@ class ServerTest {
 
         @Override
         CacheOptions options() {
-            return node.cacheOptions();
+            return CacheOptions.defaults();
         }
 
         @Override
@@ -111,7 +62,7 @@ class ServerTest {
 
         @Override
         CacheOptions options() {
-            return node.cacheOptions();
+            return CacheOptions.defaults();
         }
 
         @Override
@@ -126,7 +77,7 @@ class ServerTest {
 
         @Override
         CacheOptions options() {
-            return node.cacheOptions();
+            return CacheOptions.defaults();
         }
 
         @Override
@@ -141,22 +92,7 @@ class ServerTest {
 
         @Override
         CacheOptions options() {
-            return node.cacheOptions();
-        }
-
-        @Override
-        Holdfast holdfast() {
-            return holdfast;
-        }
-    }
-
-    @Nested
-    @Execution(ExecutionMode.SAME_THREAD)
-    class CacheUpgrade extends CacheUpgradeContract {
-
-        @Override
-        CacheOptions options() {
-            return node.cacheOptions();
+            return CacheOptions.defaults();
         }
 
         @Override

@@ -16,10 +16,6 @@ class TestNode implements AutoCloseable {
         return Applications.connectedTo(server.addresses()[0]).withPropertyValues("holdfast.client.session.ttl=1m");
     }
 
-    CacheOptions cacheOptions() {
-        return CacheOptions.defaults();
-    }
-
     @Override
     public void close() {
         server.close();

@@ -106,7 +106,7 @@ class WaitingMessagesTest {
         assertThat(receives).hasValue(101);
     }
 
-    /** Shorter intervals would use up a low {@code attemptsMax} sooner than release 0.1.0-M7 did. */
+    /** Shorter intervals would use up a low {@code attemptsMax} sooner. */
     @Test
     void noMessageIsOfferedBeforeItsWholeInterval() {
         var firstReceiveNanos = new AtomicLong();

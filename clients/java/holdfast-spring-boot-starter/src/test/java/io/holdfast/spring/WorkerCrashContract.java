@@ -2,7 +2,6 @@ package io.holdfast.spring;
 
 import static io.holdfast.client.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.client.Holdfast;
 import io.holdfast.client.TcpRelay;
@@ -16,7 +15,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -49,11 +47,6 @@ abstract class WorkerCrashContract {
     private final Set<Integer> handled = ConcurrentHashMap.newKeySet();
 
     abstract TestNode node();
-
-    @BeforeEach
-    void requirePlainNode() {
-        assumeTrue(node().server.addresses()[0].startsWith("http:"), "these slow tests do not depend on TLS");
-    }
 
     private ApplicationContextRunner application(String setting) {
         return node().application()

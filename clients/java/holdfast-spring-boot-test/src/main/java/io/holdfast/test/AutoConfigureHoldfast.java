@@ -13,7 +13,7 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
  * HoldfastTester}. All tests of a JVM share the node. Each test class gets its own application context, whose locks,
  * queues, topics and caches have a unique prefix, and which is closed after the class.
  *
- * <p>The node is a separate process that requires Java 25. The properties {@code holdfast.test.java-home} and {@code
+ * <p>The node is a separate process on the JDK of the test. The properties {@code holdfast.test.java-home} and {@code
  * holdfast.test.jar}, or else the variables {@code HOLDFAST_JAVA_HOME} and {@code HOLDFAST_JAR}, select another JDK or
  * server.
  */

@@ -64,8 +64,8 @@ record HoldfastContextCustomizer(@Nullable Class<?> owner) implements ContextCus
     }
 
     /**
-     * Overrides the {@code spring.cache.type=none} of {@code @AutoConfigureCache}, which is part of every slice in Spring
-     * Boot 3. Boot's own caches stay disabled, because their conditions have already been evaluated.
+     * Overrides the {@code spring.cache.type=none} of {@code @AutoConfigureCache}. Spring Boot's own caches stay
+     * disabled, because their conditions have already been evaluated.
      */
     private static void keepCaches(MutablePropertySources sources) {
         var annotations = sources.get("Annotations");

@@ -53,7 +53,14 @@ final class NodeProcess {
     /** Returns the URL of the node, which the first call for each JDK and jar starts. */
     static synchronized String sharedUrl(PropertyResolver environment) {
         var jar = environment.getProperty("holdfast.test.jar", environment.getProperty("HOLDFAST_JAR", ""));
-        return URLS.computeIfAbsent(new Launch(JavaLocator.of(environment).find(), jar), NodeProcess::start);
+        var home =
+                environment.getProperty("holdfast.test.java-home", environment.getProperty("HOLDFAST_JAVA_HOME", ""));
+        var javaHome = Path.of(home.isEmpty() ? System.getProperty("java.home") : home);
+        Assert.state(
+                Files.isDirectory(javaHome.resolve("bin")),
+                () -> "there is no JDK in " + home
+                        + "; correct or remove holdfast.test.java-home or HOLDFAST_JAVA_HOME");
+        return URLS.computeIfAbsent(new Launch(javaHome, jar), NodeProcess::start);
     }
 
     private static String start(Launch launch) {

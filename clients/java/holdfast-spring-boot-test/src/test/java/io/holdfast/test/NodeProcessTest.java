@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.core.env.StandardEnvironment;
 import org.springframework.mock.env.MockEnvironment;
 
 /** Tests starts without a server. The tests that need a running node share the one of the sample. */
@@ -20,9 +19,7 @@ class NodeProcessTest {
     private Path directory;
 
     private static void start(Path jar) {
-        var environment = new MockEnvironment().withProperty("holdfast.test.jar", jar.toString());
-        environment.merge(new StandardEnvironment());
-        NodeProcess.sharedUrl(environment);
+        NodeProcess.sharedUrl(new MockEnvironment().withProperty("holdfast.test.jar", jar.toString()));
     }
 
     @Test
@@ -30,6 +27,15 @@ class NodeProcessTest {
         assertThatIllegalStateException()
                 .isThrownBy(() -> start(directory.resolve("missing.jar")))
                 .withMessageContainingAll("missing.jar", "holdfast.test.jar");
+    }
+
+    @Test
+    void missingJdkIsReportedWithItsSetting() {
+        var environment = new MockEnvironment().withProperty("HOLDFAST_JAVA_HOME", directory.toString());
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> NodeProcess.sharedUrl(environment))
+                .withMessageContainingAll(directory.toString(), "HOLDFAST_JAVA_HOME");
     }
 
     @Test
@@ -44,7 +50,6 @@ class NodeProcessTest {
     @Test
     @EnabledOnOs({OS.LINUX, OS.MAC})
     void copyOfTheBundledJarIsDeletedOnceTheNodeIsReady() throws IOException {
-        Files.writeString(directory.resolve("release"), "JAVA_VERSION=\"25\"\n");
         var java = Files.createDirectory(directory.resolve("bin")).resolve("java");
         Files.writeString(java, "#!/bin/sh\ntest -f \"$3\" && echo \"http://127.0.0.1:1 $3\"\n");
         assertThat(java.toFile().setExecutable(true)).isTrue();

@@ -27,7 +27,7 @@ import org.springframework.test.context.TestPropertySource;
 
 /** Tests the test support in a slice, which lacks the listener that application.yaml configures. */
 @JsonTest(properties = {"logging.level.root=warn", "spring.main.banner-mode=off", "holdfast.client.session.ttl=1m"})
-@AutoConfigureCache // part of every slice in Spring Boot 3
+@AutoConfigureCache // sets spring.cache.type=none
 @AutoConfigureHoldfast
 @Import({TestSupportTest.Stock.class, TestSupportTest.Reports.class})
 class TestSupportTest {

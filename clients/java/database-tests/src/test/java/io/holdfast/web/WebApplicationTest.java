@@ -12,7 +12,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Tests an application with Spring MVC, JPA, PostgreSQL and the defaults of Spring Boot, on versions 4 and 3.5. */
+/** Tests an application with Spring MVC, JPA, PostgreSQL and the defaults of Spring Boot. */
 @Timeout(300)
 @Isolated("applications that start concurrently would race to initialize logging")
 class WebApplicationTest {

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.cache.Cache;
 
-/** Tests which entities are cached, with the Hibernate versions of Spring Boot 4 and 3.5. */
+/** Tests which entities are cached. */
 @Timeout(300)
 @Isolated("reads the log")
 class CachedEntitiesTest {
