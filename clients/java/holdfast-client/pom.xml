@@ -16,19 +16,12 @@
     <properties>
         <!-- Classes without nullness annotations, which NullAway skips. Do not add to this list. -->
         <nullaway.exempt>
-            Acquisition BackgroundLoop BackgroundTasks Batch BatchException BatchedTickets ByteStream
-            CacheCircuitBreaker CacheEntry CacheLookup CacheRequests CacheSettings Caches Candidacy Change
-            ClaimedTickets Cleanups ClientClosedException ClientContext ClientCounters ClientSession ClientStatistics
-            ClusterClient ClusterStatus ClusterUnavailableException Coalescer Content CopyLease CopyTable
-            DeadlockException Election EntryOptions EntryReads EntryWrites FillLease FillWaits Grant GrantLoss
-            GrantLostException Guard Hold Holdfast HoldfastBuilder HoldfastException HoldfastLock HttpConnection
-            HttpTransport IdleReceivers Inboxes InterruptibleTask Json JsonObject JsonReader JsonWriter Leadership
-            LeadershipListener LockBatches LockHeldException LockMode LockObstacle LockOptions LockOwner LockRequests
-            Locks MemberGroup Membership Message MessageQueue NodeProbe Nodes NotAllowedException
-            OutcomeUnknownException Permits QueueEndpoint QueueSettings Queues ReadOnlyEntry ReceivedMessage Receiver
-            Renewal Reply Request ResponseReader SendInterceptor SessionEventFeed Sessions Settings Settlement
-            SharedBatch SharedCache SharedReceives SharedSemaphore SharedSends SharedSettlements SocketPoller ThreadHold
-            ThreadHolds TicketProtocol TimedSocket TlsStream Wait Watch
+            Acquisition BackgroundLoop Batch BatchedTickets CacheRequests Candidacy Cleanups ClientSession ClusterClient
+            Coalescer Content CopyLease CopyTable EntryOptions EntryReads FillLease FillWaits Grant GrantLostException
+            Hold Holdfast HoldfastBuilder HoldfastException HoldfastLock HttpConnection HttpTransport Inboxes JsonObject
+            JsonReader LockBatches LockHeldException LockObstacle LockOptions LockRequests Message MessageQueue
+            OutcomeUnknownException Queues Renewal Reply Request SessionEventFeed Sessions SharedCache SharedReceives
+            SharedSettlements ThreadHold ThreadHolds TicketProtocol TimedSocket Watch
         </nullaway.exempt>
         <!-- Files with accepted findings, which Error Prone skips. Do not add to this list. -->
         <errorprone.exempt>

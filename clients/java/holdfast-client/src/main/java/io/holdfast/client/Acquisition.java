@@ -55,8 +55,7 @@ final class Acquisition {
     private final Endpoints endpoints;
     private final LockOwner owner;
     private final Wait wait;
-    private TicketProtocol protocol;
-    private TicketProtocol batched;
+    private TicketProtocol tickets;
     private boolean isLeased;
     private Duration pollTime = POLL_MAX;
     private Consumer<JsonObject> onBlocked = response -> {};
@@ -67,12 +66,12 @@ final class Acquisition {
         this.endpoints = endpoints;
         this.owner = owner;
         this.wait = wait;
-        protocol = new ClaimedTickets(context.cluster(), endpoints);
+        tickets = new ClaimedTickets(context.cluster(), endpoints);
     }
 
-    /** Sets the protocol to use if the cluster has lock batches. */
-    void preferring(TicketProtocol batchedProtocol) {
-        batched = batchedProtocol;
+    /** Replaces the default protocol, which is {@link ClaimedTickets}. */
+    void use(TicketProtocol protocol) {
+        tickets = protocol;
     }
 
     /** Shortens the polls, because the client counts a lease from the start of the poll that returns the grant. */
@@ -124,9 +123,6 @@ final class Acquisition {
     /** Returns null if the wait has timed out or the session has ended. */
     private <G extends Grant> G attempt(ClientSession session, Map<String, ?> options, Function<Granted, G> factory)
             throws InterruptedException {
-        if (batched != null && session.hasLockBatches()) {
-            protocol = batched;
-        }
         try (var inbox = session.inboxes.open(owner.name())) {
             var granted = new Attempt(
                             session, inbox, late -> factory.apply(late).releaseWithRetries())
@@ -149,7 +145,7 @@ final class Acquisition {
         var remaining = wait.remaining(WAIT_MAX);
         if (!remaining.isZero()) {
             body.put("wait", Request.duration(remaining));
-            if (protocol.needsClaim()) {
+            if (tickets.needsClaim()) {
                 body.put("claim", Request.duration(CLAIM));
             }
         }
@@ -165,7 +161,7 @@ final class Acquisition {
                     throw problem;
                 }
                 var ticket = new JsonObject(problem.fields()).text("ticket");
-                var cancel = protocol.cancel(session, ticket);
+                var cancel = tickets.cancel(session, ticket);
                 context.cleanups()
                         .submit(session, owner.name(), () -> context.cleanups().send(session, cancel));
             }
@@ -203,7 +199,6 @@ final class Acquisition {
     /** One request and its wait. */
     private final class Attempt {
 
-        private final TicketProtocol tickets = protocol;
         private final ClientSession session;
         private final Inboxes.Inbox inbox;
         private final Consumer<Granted> onLateGrant;
@@ -218,7 +213,7 @@ final class Acquisition {
         Granted run(Map<String, ?> body) throws InterruptedException {
             long sent = System.nanoTime();
             try {
-                var response = send(tickets.enqueue(session, body));
+                var response = send(tickets.enqueue(body));
                 if (!isWaiting(response)) {
                     return new Granted(session, owner, response, sent);
                 }

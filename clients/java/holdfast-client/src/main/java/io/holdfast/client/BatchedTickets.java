@@ -10,9 +10,9 @@ record BatchedTickets(ClientContext context, LockBatches batches, String lock, L
         implements TicketProtocol {
 
     @Override
-    public Change enqueue(ClientSession session, Map<String, ?> body) {
+    public Change enqueue(Map<String, ?> body) {
         // The client counts a lease from the start of the request, so a poll would shorten it.
-        return batches.acquire(lock, body, session.hasBatchPolls() && body.get("lease") == null);
+        return batches.acquire(lock, body, body.get("lease") == null);
     }
 
     @Override

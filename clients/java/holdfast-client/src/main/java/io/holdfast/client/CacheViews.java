@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and watches the prefixes of one cache. The circuit breaker is bypassed: a view needs all data groups and upgraded
- * nodes, so its failure is no outage of the cache.
+ * Reads and watches the prefixes of one cache. The circuit breaker is bypassed: a view needs all data groups, so its
+ * failure is no outage of the cache.
  */
 record CacheViews(CacheRequests requests, BackgroundTasks background) {
 

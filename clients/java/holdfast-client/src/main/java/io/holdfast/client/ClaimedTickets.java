@@ -2,11 +2,11 @@ package io.holdfast.client;
 
 import java.util.Map;
 
-/** Waits through the single requests of a primitive, which all servers accept. A grant that is not claimed expires. */
+/** Waits through the single requests of a primitive. A grant that is not claimed expires. */
 record ClaimedTickets(ClusterClient cluster, Acquisition.Endpoints endpoints) implements TicketProtocol {
 
     @Override
-    public Change enqueue(ClientSession session, Map<String, ?> body) {
+    public Change enqueue(Map<String, ?> body) {
         return Change.of(cluster, Request.post(endpoints.acquire() + "?poll=0s", body));
     }
 

@@ -16,12 +16,6 @@ final class ClientSession {
 
     private static final long KEEPALIVE_INTERVAL_MAX_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /** The feature level from which every node has lock batches, and can limit a session's feed to ended waits. */
-    private static final int LOCK_BATCH_LEVEL = 4;
-
-    /** The feature level from which a batch can wait for its grant. */
-    private static final int BATCH_POLL_LEVEL = 6;
-
     /** Why a session has ended. */
     record End(GrantLoss.Reason reason, String detail) {}
 
@@ -34,7 +28,6 @@ final class ClientSession {
     private final long usableNanos;
     private final Set<Grant> grants = ConcurrentHashMap.newKeySet();
     private final AtomicLong confirmedNanos;
-    private final AtomicLong featureLevel = new AtomicLong();
 
     /** @param sentNanos when the request that opened the session was sent */
     ClientSession(String id, Duration ttl, long sentNanos) {
@@ -43,19 +36,6 @@ final class ClientSession {
         usableNanos = ttlNanos / 5 * 4;
         confirmedNanos = new AtomicLong(sentNanos);
         ended.thenRun(inboxes::reportGap);
-    }
-
-    /** Adopts the cluster's feature level from the response to the opening or to a keepalive. It never decreases. */
-    void learnFeatures(JsonObject response) {
-        featureLevel.accumulateAndGet(response.number("featureLevel", 0), Math::max);
-    }
-
-    boolean hasLockBatches() {
-        return featureLevel.get() >= LOCK_BATCH_LEVEL;
-    }
-
-    boolean hasBatchPolls() {
-        return featureLevel.get() >= BATCH_POLL_LEVEL;
     }
 
     long nanosUntilKeepalive() {

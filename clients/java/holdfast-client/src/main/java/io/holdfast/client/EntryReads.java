@@ -21,7 +21,7 @@ final class EntryReads implements Coalescer.Operation<String, CacheLookup> {
     /** With up to this many concurrent reads, plain requests are faster: a batch returns with its slowest key. */
     private static final int UNSHARED_READS_MAX = 8;
 
-    /** How long a kind of request is not tried again after a node has refused it. */
+    /** How long no copies are requested after a node has refused them. */
     private static final Duration SUSPENSION = Duration.ofSeconds(10);
 
     private final CacheRequests requests;
@@ -32,7 +32,6 @@ final class EntryReads implements Coalescer.Operation<String, CacheLookup> {
     private final String normalizedName;
     private final Coalescer<String, CacheLookup> coalescer;
     private final AtomicInteger reads = new AtomicInteger();
-    private volatile Wait batchesSuspended = Wait.NONE;
     private volatile Wait copiesSuspended = Wait.NONE;
 
     /** Creates reads that keep no copies. */
@@ -86,7 +85,7 @@ final class EntryReads implements Coalescer.Operation<String, CacheLookup> {
     private CacheLookup fetch(String key, Wait wait) throws InterruptedException {
         try {
             boolean isBatched = reads.incrementAndGet() > UNSHARED_READS_MAX || keepsCopies();
-            return isBatched && CacheRequests.isPlain(key) && batchesSuspended.isOver()
+            return isBatched && CacheRequests.isPlain(key)
                     ? coalescer.call(key, wait)
                     : lookup(key, requests.send(key, requests.get(key), wait));
         } finally {
@@ -119,7 +118,7 @@ final class EntryReads implements Coalescer.Operation<String, CacheLookup> {
 
     /** Returns the table for new copies, or null if none can be kept now. */
     private CopyTable table() {
-        var table = lease == null || !copiesSuspended.isOver() || !batchesSuspended.isOver() ? null : lease.table();
+        var table = lease == null || !copiesSuspended.isOver() ? null : lease.table();
         return table != null && table.isValid(Moment.now()) ? table : null;
     }
 
@@ -164,22 +163,19 @@ final class EntryReads implements Coalescer.Operation<String, CacheLookup> {
         try {
             return requests.send(firstKey, request, wait).json().objects("items");
         } catch (HoldfastException e) {
-            if (e.code().equals("client-copies-disabled")) {
-                var level = copiesSuspended.isZero() ? Level.WARNING : Level.DEBUG;
-                copiesSuspended = Wait.of(SUSPENSION);
-                LOG.log(level, "the cache {0} is read without local copies: {1}", requests.cache(), e.getMessage());
-            } else if (e.status() == 400) { // a node of an earlier version
-                batchesSuspended = Wait.of(SUSPENSION);
-            } else {
+            if (!e.code().equals("client-copies-disabled")) {
                 throw e;
             }
+            var level = copiesSuspended.isZero() ? Level.WARNING : Level.DEBUG;
+            copiesSuspended = Wait.of(SUSPENSION);
+            LOG.log(level, "the cache {0} is read without local copies: {1}", requests.cache(), e.getMessage());
             return List.of();
         }
     }
 
-    /** Returns null for a failure, and for JSON that a node of an earlier version has reformatted. */
+    /** Returns null for a failure. */
     private static CacheLookup lookup(JsonObject item) {
-        if (Batch.status(item) == 200 && !item.text("valueEncoding").equals("json")) {
+        if (Batch.status(item) == 200) {
             return new CacheLookup(Optional.of(entry(item)), Optional.empty(), false);
         }
         var code = item.text("code");

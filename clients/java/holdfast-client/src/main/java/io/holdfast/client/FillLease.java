@@ -48,7 +48,7 @@ public final class FillLease {
             if (e.isTemporary()) {
                 throw e;
             }
-            stopRenewal(); // the lease is void, or the node is of an earlier version
+            stopRenewal(); // the lease is void
         }
     }
 

@@ -52,7 +52,6 @@ final class HttpTransport implements AutoCloseable {
     private final Resolver resolver;
     private final Supplier<SSLContext> tls;
     private final ProxySelector proxies = ProxySelector.getDefault();
-    private final SocketPoller poller = new SocketPoller();
     private final Set<HttpConnection> busy = ConcurrentHashMap.newKeySet();
 
     /** The idle connections of each node, the most recently used first. */
@@ -121,7 +120,7 @@ final class HttpTransport implements AutoCloseable {
         var resolved = addresses(node, proxy, end, wait);
         Collections.rotate(resolved, -skippedAddresses);
         for (var addresses = resolved.iterator(); ; ) {
-            var connection = new HttpConnection(node, addresses.next(), proxy != null, new TimedSocket(poller));
+            var connection = new HttpConnection(node, addresses.next(), proxy != null, new TimedSocket());
             try {
                 return exchange(connection, true, request, end, wait);
             } catch (ConnectException | SSLHandshakeException e) {
@@ -316,9 +315,6 @@ final class HttpTransport implements AutoCloseable {
 
     private void closeIdle() {
         idle.values().forEach(HttpTransport::closeAll);
-        if (busy.isEmpty()) {
-            poller.close();
-        }
     }
 
     private static void closeAll(Deque<HttpConnection> connections) {

@@ -26,18 +26,16 @@ final class Inboxes {
 
     private final ConcurrentMap<String, Set<Inbox>> byOwner = new ConcurrentHashMap<>();
     private final Semaphore reads = new Semaphore(READS_MAX, true);
-    private volatile boolean areFed;
+    private volatile boolean areFed = true;
 
     /** Returns whether the feed announces the end of each wait. If not, a thread must poll its ticket. */
     boolean areFed() {
         return areFed;
     }
 
-    void setFed(boolean fed) {
-        if (areFed != fed) {
-            areFed = fed;
-            reportGap();
-        }
+    void onFeedEnded() {
+        areFed = false;
+        reportGap();
     }
 
     Inbox open(String owner) {
@@ -102,7 +100,7 @@ final class Inboxes {
                 CompletableFuture<Void> next;
                 synchronized (this) {
                     while (!events.isEmpty()) {
-                        var event = events.remove(0);
+                        var event = events.removeFirst();
                         if (event.text("ticket").isEmpty()
                                 || event.text("ticket").equals(ticket)) {
                             return event;

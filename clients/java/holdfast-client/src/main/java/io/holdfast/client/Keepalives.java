@@ -73,9 +73,8 @@ final class Keepalives {
                 .within(Duration.ofNanos(Math.min(session.remainingNanos(), ATTEMPT_MAX_NANOS)))
                 .asOverlappingAttempt(attempt, key);
         try {
-            var reply = cluster.sendInterruptibly(request);
+            cluster.sendInterruptibly(request);
             session.confirm(sentNanos); // a node never replays a keepalive, so this attempt has itself been confirmed
-            session.learnFeatures(reply.json());
         } catch (RuntimeException | OutOfMemoryError e) {
             if (e instanceof HoldfastException problem && problem.code().equals("session-gone")) {
                 session.end(GrantLoss.Reason.SESSION_ENDED, problem.getMessage());

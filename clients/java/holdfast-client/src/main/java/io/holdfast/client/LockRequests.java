@@ -41,7 +41,7 @@ final class LockRequests {
         try {
             var acquisition = acquisition(path(locks, "acquire"), owner, wait);
             if (locks.size() == 1 && !owner.isShared()) {
-                acquisition.preferring(
+                acquisition.use(
                         new BatchedTickets(context, batches, locks.iterator().next(), owner));
             }
             hold = acquisition
@@ -151,7 +151,7 @@ final class LockRequests {
     Change release(Hold hold, Map<String, Long> tokens) {
         var body = identify(hold, tokens);
         body.put("all", !hold.owner.isShared());
-        return tokens.size() == 1 && hold.session.hasLockBatches()
+        return tokens.size() == 1
                 ? batches.release(tokens.keySet().iterator().next(), body)
                 : Change.of(context.cluster(), Request.post(path(tokens.keySet(), "release"), body));
     }

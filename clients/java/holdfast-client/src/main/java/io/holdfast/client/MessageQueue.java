@@ -354,8 +354,7 @@ public final class MessageQueue {
 
     /** Ends the pause of one message group. */
     public void resumeGroup(String group) {
-        // An older node would ignore the group in a request to /resume, and resume the queue.
-        endpoint.send(Request.post(endpoint.path("/pause"), Map.of("group", group, "send", false, "receive", false)));
+        endpoint.send(Request.post(endpoint.path("/resume"), Map.of("group", group)));
     }
 
     /** Deletes the ready, delayed and dead messages of one group, and returns their number. */

@@ -2,7 +2,7 @@ package io.holdfast.client;
 
 import java.util.concurrent.locks.ReentrantLock;
 
-/** A lock for state on which threads block. Unlike a monitor, it does not pin a virtual thread before Java 24. */
+/** A lock for state on whose conditions threads wait. */
 @SuppressWarnings("serial")
 final class Mutex extends ReentrantLock {
 

@@ -85,7 +85,7 @@ public final class Prefetcher implements AutoCloseable {
     @SuppressWarnings("ThreadLocalUsage") // a thread may use several prefetchers
     private final ThreadLocal<Long> jobStartNanos = ThreadLocal.withInitial(System::nanoTime);
 
-    /** If prefetching resumed between slow jobs, the releases would use up {@code attemptsMax} below feature level 8. */
+    /** Suspends prefetching between slow jobs, because the messages would only be withheld from other consumers. */
     private boolean isStalled;
 
     private @Nullable RuntimeException failure;

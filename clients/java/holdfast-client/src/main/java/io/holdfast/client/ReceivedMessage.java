@@ -38,7 +38,7 @@ public final class ReceivedMessage {
         return message.text("id");
     }
 
-    /** Returns the body, byte for byte as it was sent. Nodes up to release 0.1.0-M3 reformat JSON. */
+    /** Returns the body, byte for byte as it was sent. */
     public Content body() {
         return body;
     }

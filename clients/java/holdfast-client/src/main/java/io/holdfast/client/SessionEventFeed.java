@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * Polls a session's events, so that losses are reported immediately and all waiting threads share one connection. Nothing
  * depends on it for safety: the next request that uses a grant detects its loss, and a waiting thread reads its ticket
- * after a gap, or polls it if the server has no suitable feed.
+ * after a gap, or polls it if the feed has failed.
  */
 final class SessionEventFeed implements InterruptibleTask {
 
@@ -20,9 +20,7 @@ final class SessionEventFeed implements InterruptibleTask {
     private static final List<String> LOSSES = List.of("lock.lost", "semaphore.lost", "election.lost");
 
     /** This client learns of all other events from its own requests; receiving them would double their number. */
-    private static final String LOSSES_ONLY = "?types=" + String.join(",", LOSSES);
-
-    private static final String LOSSES_AND_WAITS = LOSSES_ONLY
+    private static final String LOSSES_AND_WAITS = "?types=" + String.join(",", LOSSES)
             + ",lock.granted,lock.wait-ended,semaphore.granted,semaphore.wait-ended,election.elected"
             + ",election.wait-ended&waited=true";
 
@@ -68,18 +66,16 @@ final class SessionEventFeed implements InterruptibleTask {
                 }
             }
         } finally {
-            session.inboxes.setFed(false);
+            session.inboxes.onFeedEnded();
         }
     }
 
     private void poll() throws InterruptedException {
-        boolean includesWaits = session.hasLockBatches();
-        session.inboxes.setFed(includesWaits);
         // A gap is reported only once the feed has a position again, so that no second gap can follow unnoticed.
-        boolean mayHaveGap = includesWaits && since.equals(OLDEST);
+        boolean mayHaveGap = since.equals(OLDEST);
         var hold = mayHaveGap ? Duration.ZERO : POLL;
-        var target = Request.path("sessions", session.id, "events") + (includesWaits ? LOSSES_AND_WAITS : LOSSES_ONLY)
-                + "&wait=" + Request.duration(hold) + "&since=" + Request.encode(since);
+        var target = Request.path("sessions", session.id, "events") + LOSSES_AND_WAITS + "&wait="
+                + Request.duration(hold) + "&since=" + Request.encode(since);
         var response = cluster.sendInterruptibly(Request.get(target).held(hold).toLeader())
                 .json();
         for (var event : response.objects("events")) {

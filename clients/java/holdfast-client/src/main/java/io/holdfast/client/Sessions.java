@@ -83,8 +83,6 @@ final class Sessions {
                 .json();
         var session = new ClientSession(
                 opened.requiredText("session"), Duration.ofMillis(opened.number("ttlMillis", 0)), sent);
-        session.learnFeatures(opened);
-        session.inboxes.setFed(session.hasLockBatches());
         counters.onOpened(session);
         synchronized (this) {
             if (isClosing) {

@@ -271,21 +271,9 @@ public final class SharedCache {
         return parts.views().watch(prefix, listener);
     }
 
-    private Batch readBatch(List<String> keys) {
-        var path = requests.path("batch-get");
-        try {
-            return sendBatch(
-                    Request.post(path, Map.of("keys", keys, "base64", true)).readOnly());
-        } catch (HoldfastException e) {
-            if (e.status() != 400) {
-                throw e;
-            }
-            return sendBatch(Request.post(path, Map.of("keys", keys)).readOnly()); // a node of release 0.1.0-M2
-        }
-    }
-
     private void readAll(List<String> keys, Map<String, CacheEntry> entries) {
-        var batch = readBatch(keys);
+        var request = Request.post(requests.path("batch-get"), Map.of("keys", keys, "base64", true));
+        var batch = sendBatch(request.readOnly());
         for (var item : batch.results()) {
             var key = item.text("key");
             if (Batch.status(item) == 200) {
@@ -380,7 +368,7 @@ public final class SharedCache {
         long deleted = 0;
         JsonObject result;
         do {
-            // The circuit breaker is bypassed, as for views: this needs all data groups and upgraded nodes.
+            // The circuit breaker is bypassed, as for views: this needs all data groups.
             result = breaker.cluster
                     .send(Request.delete(target).within(breaker.limit))
                     .json();

@@ -16,9 +16,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class SharedReceives implements Coalescer.Operation<Receiver, List<JsonObject>> {
 
-    /** How long requests are not shared after a node has rejected {@code onePerGroup}, as before an upgrade. */
-    private static final Duration UNSUPPORTED_TIME = Duration.ofMinutes(1);
-
     /** After this problem, the callers wait as for an empty queue. Requests of their own would be refused too. */
     private static final String AT_LIMIT = "too-many-in-flight";
 
@@ -29,7 +26,6 @@ final class SharedReceives implements Coalescer.Operation<Receiver, List<JsonObj
     private final IdleReceivers idle = new IdleReceivers();
     private final AtomicInteger receivers = new AtomicInteger();
     private final AtomicInteger acknowledgements = new AtomicInteger();
-    private volatile Wait unsupported = Wait.NONE;
 
     SharedReceives(QueueEndpoint endpoint, BackgroundTasks background) {
         this.endpoint = endpoint;
@@ -86,7 +82,7 @@ final class SharedReceives implements Coalescer.Operation<Receiver, List<JsonObj
 
     private List<JsonObject> receiveAvailable(Receiver receiver) throws InterruptedException {
         receiver.deadline.checkInterrupt();
-        if (receiver.max != 1 || receiver.isPrefetch() || !unsupported.isOver()) {
+        if (receiver.max != 1 || receiver.isPrefetch()) {
             return sendAlone(receiver, receiver.deadline);
         }
         List<JsonObject> messages;
@@ -157,9 +153,6 @@ final class SharedReceives implements Coalescer.Operation<Receiver, List<JsonObj
             if (e.code().equals("queue-paused")) {
                 throw e;
             }
-            if (e.status() == 400 || e.status() == 501) {
-                unsupported = Wait.of(UNSUPPORTED_TIME);
-            }
         }
         return null;
     }
@@ -169,8 +162,8 @@ final class SharedReceives implements Coalescer.Operation<Receiver, List<JsonObj
         for (var call : calls) {
             if (remaining.isEmpty()) {
                 call.complete(messages.isEmpty() ? messages : null);
-            } else if (call.complete(List.of(remaining.get(0)))) {
-                remaining.remove(0);
+            } else if (call.complete(List.of(remaining.getFirst()))) {
+                remaining.removeFirst();
             }
         }
         for (var message : remaining) { // their callers were interrupted

@@ -6,7 +6,7 @@ import java.util.Map;
 interface TicketProtocol {
 
     /** Returns a request that is held at most briefly, so that its ticket is known and can be cancelled. */
-    Change enqueue(ClientSession session, Map<String, ?> body);
+    Change enqueue(Map<String, ?> body);
 
     Change cancel(ClientSession session, String ticket);
 

@@ -14,7 +14,6 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * A TCP connection whose operations end at a deadline. Unlike a blocking socket, it applies the deadline to writes, and
@@ -24,35 +23,21 @@ final class TimedSocket implements ByteStream {
 
     private static final System.Logger LOG = System.getLogger(TimedSocket.class.getName());
 
-    /** Null before Java 19. */
-    private static final Class<?> VIRTUAL_THREAD = virtualThreadClass();
-
     /** The JDK copies each write to a native buffer, which the thread retains. */
     private static final int WRITE_BYTES_MAX = 128 * 1_024;
 
     private final SocketChannel channel;
-    private final SocketPoller poller;
 
-    /** The selector in which platform threads wait; opened by the first. */
+    /** Opened by the first wait. */
     private volatile Selector selector;
 
-    private volatile Thread parked;
     private long endNanos;
     private boolean isInterruptible;
     private boolean wasInterrupted;
     private boolean hasJustWritten;
 
-    TimedSocket(SocketPoller poller) throws IOException {
-        this.poller = poller;
+    TimedSocket() throws IOException {
         channel = SocketChannel.open();
-    }
-
-    private static Class<?> virtualThreadClass() {
-        try {
-            return Class.forName("java.lang.VirtualThread", false, null);
-        } catch (ClassNotFoundException e) {
-            return null;
-        }
     }
 
     /** Sets the deadline of the following operations, as a {@link System#nanoTime()}. */
@@ -122,33 +107,14 @@ final class TimedSocket implements ByteStream {
         if (nanos <= 0) {
             throw new HttpTimeoutException("the request timed out");
         }
-        try {
-            if (Thread.currentThread().getClass() == VIRTUAL_THREAD) {
-                park(operation, nanos);
-            } else {
-                select(operation, nanos);
-            }
-        } catch (ClosedSelectorException | CancelledKeyException e) {
-            throw new AsynchronousCloseException();
-        }
-    }
-
-    private void select(int operation, long nanos) throws IOException {
         if (selector == null) {
             selector = Selector.open();
         }
-        channel.register(selector, operation);
-        selector.select(key -> {}, TimeUnit.NANOSECONDS.toMillis(nanos) + 1);
-    }
-
-    /** Before Java 24, a virtual thread in a selector would occupy its carrier thread. */
-    private void park(int operation, long nanos) throws IOException {
-        parked = Thread.currentThread();
         try {
-            poller.unparkWhenReady(channel, operation);
-            LockSupport.parkNanos(this, nanos);
-        } finally {
-            parked = null;
+            channel.register(selector, operation);
+            selector.select(_ -> {}, TimeUnit.NANOSECONDS.toMillis(nanos) + 1);
+        } catch (ClosedSelectorException | CancelledKeyException e) {
+            throw new AsynchronousCloseException();
         }
     }
 
@@ -156,11 +122,9 @@ final class TimedSocket implements ByteStream {
     void close() {
         close(channel);
         close(selector);
-        LockSupport.unpark(parked);
-        poller.onChannelClosed();
     }
 
-    static void close(Closeable resource) {
+    private static void close(Closeable resource) {
         try {
             if (resource != null) {
                 resource.close();

@@ -83,8 +83,7 @@ public final class Topic {
         var bulk = new BulkSend<>(endpoint);
         var results = new ArrayList<Publication>();
         BatchParts.of(messages, MessageQueue.BATCH_MAX, endpoint.batchBytesMax(), Message::size)
-                .send(part ->
-                        results.addAll(queues.interceptor.publish(this, part, batch -> publishPart(bulk, batch))));
+                .send(part -> results.addAll(queues.interceptor.publish(this, part, bulk::send)));
         return Collections.unmodifiableList(results);
     }
 
@@ -94,20 +93,6 @@ public final class Topic {
      */
     public void validate(Message message) {
         queues.limits.check(message, endpoint);
-    }
-
-    /** Halves a request that an older server rejects for making too many copies. */
-    private static List<Publication> publishPart(BulkSend<Publication> bulk, List<Message> part) {
-        try {
-            return bulk.send(part);
-        } catch (HoldfastException e) {
-            if (e.status() != 413 || part.size() == 1) {
-                throw e;
-            }
-        }
-        var results = new ArrayList<Publication>();
-        BatchParts.of(part, (part.size() + 1) / 2, Message::size).send(half -> results.addAll(publishPart(bulk, half)));
-        return results;
     }
 
     /**

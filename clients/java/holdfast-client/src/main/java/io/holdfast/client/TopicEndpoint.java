@@ -20,8 +20,7 @@ record TopicEndpoint(
     }
 
     private String target(String operation) {
-        return Request.path("topics", name) + operation + "?optional=" + isOptional
-                + (isMandatory ? "&mandatory=true" : "");
+        return Request.path("topics", name) + operation + "?optional=" + isOptional + "&mandatory=" + isMandatory;
     }
 
     /** The copies of a larger batch for the maximum number of subscriptions would not fit, so some would skip it. */

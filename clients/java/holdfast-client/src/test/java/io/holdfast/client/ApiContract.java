@@ -117,13 +117,6 @@ interface ApiContract {
     }
 
     @Test
-    default void concurrentMessagesArriveOnceAndInGroupOrder() throws Exception {
-        try (var holdfast = servers().client().build()) {
-            new QueueTraffic(holdfast.queue("shared")).finish();
-        }
-    }
-
-    @Test
     default void consumerThatAcknowledgesAndReceivesServesEveryShard() throws InterruptedException {
         try (var holdfast = servers().client().build()) {
             var queue = holdfast.queue("fair");

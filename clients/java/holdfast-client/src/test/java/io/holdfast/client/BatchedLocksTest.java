@@ -26,7 +26,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests locks against a node that has lock batches and announces grants on the session's feed. */
+/** Tests lock batches, and the grants that the session's feed announces. */
 class BatchedLocksTest extends FakeNodeFixture {
 
     private static final String TICKET = "GET /api/v1/tickets/7";
@@ -42,9 +42,6 @@ class BatchedLocksTest extends FakeNodeFixture {
 
     @BeforeEach
     void script() {
-        node.on(
-                "POST /api/v1/sessions",
-                call -> Answer.json(201, Map.of("session", "s", "ttlMillis", 300_000, "featureLevel", 4)));
         node.on("/events", call -> call.target().contains("since=oldest") ? events() : nextPage());
         node.on("/locks/batch", this::batch);
         node.on(TICKET, call -> FakeNode.waiting("demo", "7"));
@@ -110,19 +107,6 @@ class BatchedLocksTest extends FakeNodeFixture {
 
     @Test
     void contendedLockIsPolledAndTheWaitContinuesOnTheFeed() throws Exception {
-        node.on(
-                "POST /api/v1/sessions",
-                call -> Answer.json(201, Map.of("session", "s", "ttlMillis", 300_000, "featureLevel", 6)));
-
-        assertEquals(List.of("", "", "250ms", ""), pollsOfTwoContendedCycles());
-    }
-
-    @Test
-    void clusterOfAnEarlierVersionIsNotPolled() throws Exception {
-        assertEquals(List.of("", "", "", ""), pollsOfTwoContendedCycles());
-    }
-
-    private List<String> pollsOfTwoContendedCycles() throws Exception {
         acquisitions = operation -> {
             publish(events(event("lock.granted", "7")));
             return WAITING;
@@ -131,9 +115,8 @@ class BatchedLocksTest extends FakeNodeFixture {
             operations.clear();
             acquireAsync().get().close();
         }
-        return node.calls("/locks/batch").stream()
-                .map(call -> call.json().text("poll"))
-                .toList();
+        var polls = node.calls("/locks/batch").stream().map(call -> call.json().text("poll"));
+        assertEquals(List.of("", "", "250ms", ""), polls.toList());
     }
 
     @Test
@@ -316,30 +299,5 @@ class BatchedLocksTest extends FakeNodeFixture {
 
         assertEquals(0, acquireConcurrently());
         assertTrue(limited.get() > 0);
-    }
-
-    @Test
-    void singleRequestsAreUsedUntilAKeepaliveReportsTheUpgrade() {
-        node.on(
-                "POST /api/v1/sessions",
-                call -> Answer.json(201, Map.of("session", "s", "ttlMillis", 9_000, "featureLevel", 2)));
-        node.on("/events", call -> nextPage());
-        var upgraded = new CountDownLatch(1);
-        node.on("/keepalive", call -> {
-            Waits.await(upgraded);
-            return Answer.json(200, Map.of("featureLevel", 4));
-        });
-        acquisitions = operation -> HELD;
-
-        lock.lock();
-        assertEquals(1, node.calls("/acquire").size());
-        assertEquals(List.of(), operations);
-        upgraded.countDown();
-
-        eventually(() -> {
-            lock.unlock();
-            lock.lock();
-            return !sent("acquire").isEmpty();
-        });
     }
 }

@@ -23,13 +23,16 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Tests the client against three real nodes. The last test kills the leader. */
+/** Tests the client against three real nodes. The last test before the nested class kills the leader. */
 @Isolated("the nodes use enough CPU to make other tests time out")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
@@ -67,6 +70,16 @@ class ClusterTest
     @Override
     public ServerCluster servers() {
         return servers;
+    }
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class CopyFaults extends CopyFaultContract {
+
+        @Override
+        ServerCluster servers() {
+            return servers;
+        }
     }
 
     @Test

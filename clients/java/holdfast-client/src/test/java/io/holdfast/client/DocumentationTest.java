@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,16 @@ class DocumentationTest {
 
     private static final Path ROOT = Path.of(System.getProperty("holdfast.root"));
     private static final Pattern EXAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
+
+    /** The content of each source file, without white space. */
+    private static final List<String> SOURCES = new ArrayList<>();
+
+    @BeforeAll
+    static void readSources() throws IOException {
+        for (var file : sourceFiles()) {
+            SOURCES.add(withoutWhiteSpace(Files.readString(file)));
+        }
+    }
 
     @ParameterizedTest
     @ValueSource(
@@ -42,8 +53,7 @@ class DocumentationTest {
                 .map(match -> match.group(1))
                 .collect(Collectors.toCollection(ArrayList::new));
         assertFalse(examples.isEmpty(), page + " has no Java example");
-        for (var source : sources()) {
-            var code = withoutWhiteSpace(Files.readString(source));
+        for (var code : SOURCES) {
             examples.removeIf(example -> code.contains(withoutWhiteSpace(example)));
         }
         assertEquals(List.of(), examples, "examples of " + page + " that no source file contains");
@@ -58,7 +68,7 @@ class DocumentationTest {
     }
 
     /** Skips the build directories, in which other tests create and delete files. */
-    private static List<Path> sources() throws IOException {
+    private static List<Path> sourceFiles() throws IOException {
         var sources = new ArrayList<Path>();
         try (var modules = Files.list(ROOT.resolve("clients/java"))) {
             for (var tree : modules.map(module -> module.resolve("src"))

@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
-/** A node on loopback that grants every lock by default, and whose responses a test can script. */
+/**
+ * A node on loopback that grants every lock by default, and whose responses a test can script. Unless a test scripts
+ * {@code /locks/batch}, each operation of a lock batch is recorded and answered as the equivalent single request.
+ */
 public final class FakeNode implements AutoCloseable {
 
     /** A recorded request. */
@@ -98,6 +102,8 @@ public final class FakeNode implements AutoCloseable {
         // Otherwise each response waits for a delayed TCP acknowledgement between its headers and its body.
         System.setProperty("sun.net.httpserver.nodelay", "true");
     }
+
+    private static final String LOCK_BATCH = "/locks/batch";
 
     private static boolean isWarm;
 
@@ -207,16 +213,58 @@ public final class FakeNode implements AutoCloseable {
                 exchange.getRequestURI().toString(),
                 headers,
                 exchange.getRequestBody().readAllBytes());
+        boolean isSplit = matches(call, LOCK_BATCH) && !rules.containsKey(LOCK_BATCH);
+        var requests = isSplit
+                ? call.json().objects("operations").stream()
+                        .map(operation -> singleRequest(call, operation))
+                        .toList()
+                : List.of(call);
         if (!matches(call, "/readyz")) {
-            calls.add(call);
+            calls.addAll(requests);
         }
         Waits.await(thawed);
         exchange.getResponseHeaders().set("Holdfast-Node", address());
-        var rule = rules.entrySet().stream()
+        send(exchange, isSplit ? answerAsBatch(requests) : answer(call));
+    }
+
+    private static Call singleRequest(Call batch, JsonObject operation) {
+        var headers = new LinkedHashMap<>(batch.headers());
+        headers.put("idempotency-key", operation.text("key"));
+        if (operation.members().containsKey("cancel")) {
+            var ticket = operation.object("cancel").text("ticket");
+            return new Call("DELETE", Request.path("tickets", ticket), headers, new byte[0]);
+        }
+        var action = operation.members().containsKey("acquire") ? "acquire" : "release";
+        var body = Json.write(operation.object(action).members()).getBytes(StandardCharsets.UTF_8);
+        return new Call("POST", Request.path("locks", operation.text("lock"), action), headers, body);
+    }
+
+    private Answer answerAsBatch(List<Call> operations) {
+        var results = new ArrayList<Map<String, ?>>();
+        for (var operation : operations) {
+            var answer = answer(operation);
+            var kind = switch (answer.status()) {
+                case 200 ->
+                    matches(operation, "/acquire") ? "held" : matches(operation, "/release") ? "released" : "cancelled";
+                case 202 -> "waiting";
+                case 403, 404, 409, 410 -> "problem";
+                default -> null;
+            };
+            if (kind == null) { // outages and rejected keys concern the whole request
+                return answer;
+            }
+            results.add(Map.of(
+                    "status", answer.status(), kind, Json.read(new String(answer.body(), StandardCharsets.UTF_8))));
+        }
+        return Answer.json(200, Map.of("results", results));
+    }
+
+    private Answer answer(Call call) {
+        return rules.entrySet().stream()
                 .filter(entry -> matches(call, entry.getKey()))
-                .findFirst();
-        var answer = rule.isPresent() ? rule.get().getValue().apply(call) : null;
-        send(exchange, answer == null ? byDefault(call) : answer);
+                .findFirst()
+                .map(rule -> rule.getValue().apply(call))
+                .orElseGet(() -> byDefault(call));
     }
 
     private void send(HttpExchange exchange, Answer answer) throws IOException {
@@ -239,7 +287,7 @@ public final class FakeNode implements AutoCloseable {
             return Answer.json(201, Map.of("session", "s" + count.incrementAndGet(), "ttlMillis", ttl));
         }
         if (matches(call, "/events")) {
-            return Answer.problem(404, "not-found"); // like servers without this operation
+            return Answer.problem(404, "not-found"); // without a feed, waiting threads poll their tickets
         }
         if (matches(call, "/acquire")) {
             return held(call.target().replaceAll(".*/locks/(.*)/acquire.*", "$1"), count.incrementAndGet());

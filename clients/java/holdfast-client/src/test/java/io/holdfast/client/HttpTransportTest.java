@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.client.FakeNode.Answer;
 import java.io.IOException;
@@ -261,15 +260,8 @@ class HttpTransportTest {
         }
     }
 
-    private static Thread start(Runnable task, boolean isVirtual) throws ReflectiveOperationException {
-        if (isVirtual) {
-            assumeTrue(Runtime.version().feature() >= 21);
-            return (Thread)
-                    Thread.class.getMethod("startVirtualThread", Runnable.class).invoke(null, task);
-        }
-        var thread = new Thread(task);
-        thread.start();
-        return thread;
+    private static Thread start(Runnable task, boolean isVirtual) {
+        return (isVirtual ? Thread.ofVirtual() : Thread.ofPlatform()).start(task);
     }
 
     @ParameterizedTest

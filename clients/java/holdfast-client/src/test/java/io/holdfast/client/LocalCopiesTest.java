@@ -225,8 +225,8 @@ class LocalCopiesTest extends FakeNodeFixture {
     }
 
     @Test
-    void nodeOfAnEarlierVersionIsReadPlainly() {
-        node.on(OPEN, call -> Answer.problem(404, "not-found"));
+    void cacheIsReadPlainlyWithoutALease() {
+        node.on(OPEN, call -> Answer.problem(403, "forbidden"));
 
         eventually(() -> read().equals("{}") && !node.calls(OPEN).isEmpty());
 

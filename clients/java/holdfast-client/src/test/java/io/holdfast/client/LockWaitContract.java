@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
@@ -23,21 +22,8 @@ interface LockWaitContract {
         return servers().requests().send(Request.get(Request.path(path))).json();
     }
 
-    /** A new cluster agrees on its feature level shortly after it has started. */
-    private void awaitLockBatches() {
-        var opened = servers().requests().send(Request.post(Request.path("sessions"), Map.of("ttl", "2m")));
-        var keepalive = Request.path("sessions", opened.json().text("session"), "keepalive");
-        eventually(() -> servers()
-                        .requests()
-                        .send(Request.post(keepalive, Map.of()))
-                        .json()
-                        .number("featureLevel", 0)
-                >= 4);
-    }
-
     @Test
     default void threeHundredWaitersShareAFewConnectionsAndAreServedInOrder() throws Exception {
-        awaitLockBatches();
         try (var proxy = new TcpRelay(servers().addresses()[servers().leader()]);
                 var holdfast = servers().client().nodes(proxy.address()).build()) {
             var lock = holdfast.locks().lock("crowded");
@@ -69,7 +55,6 @@ interface LockWaitContract {
 
     @Test
     default void waitersForPermitsAndLeadershipShareAFewConnections() throws Exception {
-        awaitLockBatches();
         try (var proxy = new TcpRelay(servers().addresses()[servers().leader()]);
                 var holdfast = servers().client().nodes(proxy.address()).build()) {
             var semaphore = holdfast.semaphore("crowded");
@@ -99,7 +84,6 @@ interface LockWaitContract {
 
     @Test
     default void abandonedWaitsLeaveTheLockFree() throws Exception {
-        awaitLockBatches();
         try (var holdfast = servers().client().build()) {
             var hold = holdfast.locks().acquire("abandoned", LockOptions.atOnce());
             var lock = holdfast.locks().lock("abandoned");

@@ -113,12 +113,12 @@ class LocksTest extends FakeNodeFixture {
     }
 
     @Test
-    void waiterQueuesAgainAfterAnUnclaimedGrant() {
-        node.on("/acquire", FakeNode.waiting("demo", "7"), FakeNode.waiting("demo", "8"));
+    void waiterQueuesAgainAfterAnUnclaimedGrant() throws InterruptedException {
+        node.on("/acquire", FakeNode.waiting("db", "7"), FakeNode.waiting("db", "8"));
         node.on("/tickets/7", Answer.problem(409, "grant-unclaimed"));
-        node.on("/tickets/8", FakeNode.held("demo", 12));
-        lock.lock();
-        assertEquals(12, lock.token());
+        node.on("/tickets/8", FakeNode.held("db", 12));
+        var permits = holdfast.semaphore("db").tryAcquire(1, Duration.ofMinutes(1));
+        assertEquals(12, permits.orElseThrow().token());
     }
 
     @Test
@@ -295,7 +295,7 @@ class LocksTest extends FakeNodeFixture {
         var owner = new AtomicReference<String>();
         node.on("/events", call -> {
             if (call.target().contains("since=9-0")) {
-                return Answer.problem(404, "not-found");
+                return null;
             }
             Waits.await(taken);
             var event =

@@ -8,11 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.holdfast.client.FakeNode.Answer;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -139,33 +137,10 @@ class OutageTest extends FakeNodeFixture {
         assertEquals("99", node.calls("/release").get(0).json().text("token"));
     }
 
-    /** On Java 21, a virtual thread that blocks while it holds a monitor also blocks its carrier thread. */
-    @ParameterizedTest
-    @ValueSource(strings = {"frozen", "frozen with a session"})
-    void waitingThreadHoldsNoMonitor(String outage) {
-        beginOutage(outage);
-        var name = "waiter-" + UUID.randomUUID();
-        var thread = new Thread(new FutureTask<>(lock::tryLock), name);
-        thread.start();
-        eventually(() -> !node.calls(outage.equals("frozen") ? "/sessions" : "/demo/acquire")
-                .isEmpty());
-        eventually(() -> Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(true, false))
-                .anyMatch(info -> info.getThreadName().equals(name)
-                        && isWaiting(info.getThreadState(), info.getStackTrace())
-                        && Stream.of(info.getLockedMonitors())
-                                .allMatch(monitor -> isSelecting(monitor.getLockedStackFrame()))));
-    }
-
+    /** A platform thread that waits for its socket in a selector is runnable. */
     private static boolean isWaiting(Thread thread) {
-        return isWaiting(thread.getState(), thread.getStackTrace());
-    }
-
-    private static boolean isWaiting(Thread.State state, StackTraceElement[] stack) {
-        return state.name().endsWith("WAITING") || Stream.of(stack).anyMatch(OutageTest::isSelecting);
-    }
-
-    /** Only a platform thread waits for its socket in a selector, where it is runnable and holds the selector's monitors. */
-    private static boolean isSelecting(StackTraceElement frame) {
-        return frame != null && frame.getMethodName().equals("lockAndDoSelect");
+        return thread.getState().name().endsWith("WAITING")
+                || Stream.of(thread.getStackTrace())
+                        .anyMatch(frame -> frame.getMethodName().equals("lockAndDoSelect"));
     }
 }

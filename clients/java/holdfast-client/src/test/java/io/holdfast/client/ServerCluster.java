@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -23,7 +22,8 @@ public final class ServerCluster implements AutoCloseable {
 
     private static final Duration START_LIMIT = Duration.ofMinutes(5);
 
-    private final Map<String, Process> processes = new TreeMap<>();
+    private final List<ProcessBuilder> commands = new ArrayList<>();
+    private final List<Process> processes = new ArrayList<>();
     private final List<String> addresses = new ArrayList<>();
     private final Path directory;
     private final ClusterClient requests;
@@ -63,35 +63,17 @@ public final class ServerCluster implements AutoCloseable {
                 new Nodes(addresses.stream().map(URI::create).toList()), () -> key, () -> tls, Duration.ofSeconds(30));
         // CI embeds single nodes in a shared JVM. Tests of clusters pause their nodes, which needs processes.
         var embedded = System.getenv("EMBEDDED_NODE_JAVA");
-        var java = size == 1 && embedded != null ? Path.of(embedded) : java25();
+        var java = size == 1 && embedded != null
+                ? Path.of(embedded)
+                : Path.of(System.getProperty("java.home"), "bin", "java");
         for (int node = 0; node < size; node++) {
-            processes.put("n" + (node + 1), start(java, jar, "n" + (node + 1), ports.get(node), members));
+            commands.add(command(java, jar, "n" + (node + 1), ports.get(node), members));
+            processes.add(commands.getLast().start());
         }
         awaitLeader();
     }
 
-    private static Path java25() throws IOException {
-        var homes = new ArrayList<Path>();
-        for (var home : new String[] {System.getenv("JAVA_HOME"), System.getProperty("java.home")}) {
-            if (home != null) {
-                homes.add(Path.of(home));
-            }
-        }
-        if (Files.isDirectory(Path.of("/usr/lib/jvm"))) {
-            try (Stream<Path> installed = Files.list(Path.of("/usr/lib/jvm"))) {
-                installed.forEach(homes::add);
-            }
-        }
-        for (var home : homes) {
-            var release = home.resolve("release");
-            if (Files.isReadable(release) && Files.readString(release).contains("JAVA_VERSION=\"25")) {
-                return home.resolve("bin").resolve("java");
-            }
-        }
-        throw new IllegalStateException("the server needs Java 25, and there is none in " + homes + ": set JAVA_HOME");
-    }
-
-    private Process start(Path java, Path jar, String node, int port, List<String> members) throws IOException {
+    private ProcessBuilder command(Path java, Path jar, String node, int port, List<String> members) {
         var command = new ArrayList<>(List.of(
                 java.toString(),
                 "--enable-native-access=ALL-UNNAMED",
@@ -121,14 +103,14 @@ public final class ServerCluster implements AutoCloseable {
         command.addAll(nodeArguments);
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)
-                .redirectOutput(directory.resolve(node + ".log").toFile())
-                .start();
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        directory.resolve(node + ".log").toFile()));
     }
 
     private void awaitLeader() {
         try (var holdfast = client().requestLimit(START_LIMIT).build()) {
             // Ends the wait if a node fails to start.
-            processes.values().forEach(process -> process.onExit().thenRun(() -> holdfast.close(Duration.ZERO)));
+            processes.forEach(process -> process.onExit().thenRun(() -> holdfast.close(Duration.ZERO)));
             holdfast.locks().lock("started").tryLock();
         } catch (RuntimeException e) {
             close();
@@ -192,14 +174,27 @@ public final class ServerCluster implements AutoCloseable {
     }
 
     Process process(int index) {
-        return processes.get("n" + (index + 1));
+        return processes.get(index);
+    }
+
+    /** Restarts the nodes that a test has killed, and waits until they are ready. */
+    void restartKilledNodes() throws IOException {
+        for (int node = 0; node < processes.size(); node++) {
+            if (!processes.get(node).isAlive()) {
+                processes.set(node, commands.get(node).start());
+                var nodes = new Nodes(List.of(URI.create(addresses.get(node))));
+                try (var client = new ClusterClient(nodes, () -> key, () -> tls, START_LIMIT)) {
+                    client.send(Request.get("/readyz"));
+                }
+            }
+        }
     }
 
     @Override
     public void close() {
         requests.close();
-        processes.values().forEach(Process::destroyForcibly);
-        processes.values().forEach(process -> process.onExit().join());
+        processes.forEach(Process::destroyForcibly);
+        processes.forEach(process -> process.onExit().join());
         try (Stream<Path> data = Files.walk(directory)) {
             data.sorted(Comparator.reverseOrder())
                     .filter(path -> !path.toString().endsWith(".log") && !path.equals(directory))

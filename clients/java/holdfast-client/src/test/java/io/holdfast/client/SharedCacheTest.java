@@ -102,25 +102,9 @@ class SharedCacheTest {
             }
             return filled.getCount() == 0 ? FOUND : MISS;
         });
-        // Like a node of an earlier version, which reformats JSON values.
-        node.on(
-                "/batch-get",
-                call -> Answer.json(
-                        200,
-                        Map.of(
-                                "items",
-                                List.of(
-                                        filled.getCount() == 0
-                                                ? Map.of(
-                                                        "key",
-                                                        "a/b",
-                                                        "status",
-                                                        200,
-                                                        "valueEncoding",
-                                                        "json",
-                                                        "value",
-                                                        "reformatted")
-                                                : Map.of("key", "a/b", "status", 404, "code", "entry-unknown")))));
+        var hit = Map.of("key", "a/b", "status", 200, "valueEncoding", "text", "value", "{\"n\":1}", "version", "1");
+        var miss = Map.of("key", "a/b", "status", 404, "code", "entry-unknown");
+        node.on("/batch-get", call -> Answer.json(200, Map.of("items", List.of(filled.getCount() == 0 ? hit : miss))));
         var results = new ArrayList<FutureTask<Content>>();
         var threads = new ArrayList<Thread>();
         for (int i = 0; i < 40; i++) {

@@ -273,12 +273,12 @@ class SharedQueueRequestsTest extends FakeNodeFixture {
     }
 
     /** Makes the node deliver up to the given number of messages per request, and returns the receipts delivered. */
-    private Set<String> deliver(int most, boolean knowsOnePerGroup) {
+    private Set<String> deliver(int most) {
         var delivered = ConcurrentHashMap.<String>newKeySet();
         var count = new AtomicInteger();
         slowly("/receive", call -> {
             long max = call.json().number("max", 0);
-            if (max > 1 && !(knowsOnePerGroup && call.json().members().containsKey("onePerGroup"))) {
+            if (max > 1 && !call.json().isTrue("onePerGroup")) {
                 return Answer.problem(400, "bad-request");
             }
             var receipts = IntStream.range(0, (int) Math.min(most, max))
@@ -296,23 +296,15 @@ class SharedQueueRequestsTest extends FakeNodeFixture {
         return delivered;
     }
 
-    private void eachReceiveGetsOneOf(Set<String> delivered) throws Exception {
+    @Test
+    void partlyFilledSharedReceiveDoesNotMakeTheQueueLookEmpty() throws Exception {
+        var delivered = deliver(2);
         repeatUntil(() -> node.calls.stream().anyMatch(call -> call.json().number("max", 0) > 2), thread -> {
             var messages = queue().receive(1, Duration.ZERO);
             assertEquals(1, messages.size());
             assertTrue(delivered.remove(messages.get(0).id()));
         });
         assertEquals(Set.of(), delivered);
-    }
-
-    @Test
-    void partlyFilledSharedReceiveDoesNotMakeTheQueueLookEmpty() throws Exception {
-        eachReceiveGetsOneOf(deliver(2, true));
-    }
-
-    @Test
-    void receivesAreSentAloneToAServerWithoutOnePerGroup() throws Exception {
-        eachReceiveGetsOneOf(deliver(1, false));
     }
 
     @Test

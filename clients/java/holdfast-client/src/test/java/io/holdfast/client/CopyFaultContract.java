@@ -19,26 +19,24 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Checks the reads of client processes with local copies while those processes, their links and their nodes fail. */
-@Isolated("the nodes use enough CPU to make other tests time out")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-class CopyFaultTest {
+abstract class CopyFaultContract {
 
-    @TempDir
-    private static Path directory;
-
-    private static ServerCluster servers;
-    private static Holdfast holdfast;
-    private static SharedCache cache;
-    private static ReadFloors floors;
-    private static int lastReader;
-    private static long lastNumber;
+    private Path directory;
+    private ServerCluster servers;
+    private Holdfast holdfast;
+    private SharedCache cache;
+    private ReadFloors floors;
+    private int lastReader;
+    private long lastNumber;
 
     private final List<Reader> readers = new ArrayList<>();
 
@@ -49,9 +47,13 @@ class CopyFaultTest {
         }
     }
 
+    abstract ServerCluster servers();
+
     @BeforeAll
-    static void start() throws IOException {
-        servers = new ServerCluster();
+    void start(@TempDir Path temporary) throws IOException {
+        directory = temporary;
+        servers = servers();
+        servers.restartKilledNodes();
         holdfast = servers.client().build();
         cache = holdfast.cache(CopyReader.CACHE);
         cache.createIfMissing(CacheSettings.defaults().clientCopies(true));
@@ -61,10 +63,9 @@ class CopyFaultTest {
     }
 
     @AfterAll
-    static void stop() {
-        if (servers != null) {
+    void stop() {
+        if (holdfast != null) {
             holdfast.close();
-            servers.close();
         }
     }
 
@@ -76,6 +77,7 @@ class CopyFaultTest {
                 reader.process().destroyForcibly().waitFor();
             }
         }
+        readers.clear();
         assertEquals(0, floors.staleReads());
     }
 
@@ -122,14 +124,14 @@ class CopyFaultTest {
         }
     }
 
-    private static void writeAll() {
+    private void writeAll() {
         for (int key = 0; key < ReadFloors.KEYS; key++) {
             cache.put("r" + key, Content.text(Long.toString(++lastNumber)));
             floors.raise(key, lastNumber);
         }
     }
 
-    private static List<Object> holders(int key) {
+    private List<Object> holders(int key) {
         var line = servers.requests()
                 .send(Request.get(Request.path("caches", CopyReader.CACHE, "entries", "r" + key, "line")));
         return line.json().objects("nodes").stream()
@@ -137,14 +139,14 @@ class CopyFaultTest {
                 .toList();
     }
 
-    private static void awaitCopies(Reader... holders) {
+    private void awaitCopies(Reader... holders) {
         eventually(() -> IntStream.range(0, ReadFloors.KEYS)
-                .mapToObj(CopyFaultTest::holders)
+                .mapToObj(this::holders)
                 .allMatch(clients ->
                         Stream.of(holders).allMatch(reader -> clients.stream().anyMatch(reader::is))));
     }
 
-    private static void awaitReads(Reader reader) {
+    private void awaitReads(Reader reader) {
         long before = floors.reads(reader.number());
         eventually(() -> floors.reads(reader.number()) > before + 10 * ReadFloors.KEYS);
     }
