@@ -25,6 +25,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration;
+import org.springframework.boot.cache.autoconfigure.CacheManagerCustomizer;
+import org.springframework.boot.cache.autoconfigure.CacheProperties;
+import org.springframework.boot.cache.autoconfigure.JCacheManagerCustomizer;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -35,7 +39,6 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.ClassPathResource;
-import org.springframework.util.ClassUtils;
 
 /** Tests that Spring Boot's cache settings are obeyed or reported, on versions 4 and 3.5. */
 @Timeout(300)
@@ -61,23 +64,13 @@ class CacheSettingsTest {
                     "holdfast.client.request-limit=1m",
                     "holdfast.client.cache.enabled=true");
     private final ApplicationContextRunner application =
-            withoutBootCache.withConfiguration(AutoConfigurations.of(bootClass("CacheAutoConfiguration")));
+            withoutBootCache.withConfiguration(AutoConfigurations.of(CacheAutoConfiguration.class));
 
     CacheSettingsTest() throws IOException {}
 
-    private static Class<?> bootClass(String name) {
-        return Stream.of(
-                        "org.springframework.boot.cache.autoconfigure.",
-                        "org.springframework.boot.autoconfigure.cache.")
-                .filter(prefix -> ClassUtils.isPresent(prefix + name, null))
-                .map(prefix -> ClassUtils.resolveClassName(prefix + name, null))
-                .findFirst()
-                .orElseThrow();
-    }
-
     /** Returns the properties of Boot's providers, so that one that Boot adds fails the test. */
     static Stream<String> providerProperties() {
-        return Stream.of(bootClass("CacheProperties").getDeclaredFields())
+        return Stream.of(CacheProperties.class.getDeclaredFields())
                 .filter(provider -> provider.getType().isMemberClass())
                 .flatMap(provider -> Stream.of(provider.getType().getDeclaredFields())
                         .map(Field::getName)
@@ -124,10 +117,10 @@ class CacheSettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"CacheManagerCustomizer", "JCacheManagerCustomizer"})
-    void customizerThatDoesNotRunGetsOneWarning(String type) {
-        withMock(bootClass(type)).run(context -> assertThat(context).hasNotFailed());
-        assertThat(warnings.messages()).singleElement().asString().contains("." + type + " has no effect");
+    @ValueSource(classes = {CacheManagerCustomizer.class, JCacheManagerCustomizer.class})
+    void customizerThatDoesNotRunGetsOneWarning(Class<?> type) {
+        withMock(type).run(context -> assertThat(context).hasNotFailed());
+        assertThat(warnings.messages()).singleElement().asString().contains(type.getName() + " has no effect");
     }
 
     @ParameterizedTest
@@ -192,7 +185,7 @@ class CacheSettingsTest {
             throws IOException {
         var config = Files.writeString(directory.resolve("regions.conf"), "caffeine.jcache.region {}");
         var manager = new AtomicReference<javax.cache.CacheManager>();
-        withMock(bootClass("JCacheManagerCustomizer"))
+        withMock(JCacheManagerCustomizer.class)
                 .withPropertyValues(
                         "spring.cache.jcache.config=" + config.toUri(), "spring.cache.jcache.provider=" + PROVIDER)
                 .withBean(SecondLevelCache.class)

@@ -33,6 +33,8 @@ record IgnoredCacheSettings(ConfigurableEnvironment environment, ConfigurableLis
             "holdfast.client.name-prefix",
             "redis.enable-statistics",
             "management.metrics.enable.cache",
+            "caffeine.cache-mode",
+            PER_CACHE,
             "caffeine.spec",
             PREFIX + ".defaults.ttl",
             "couchbase.expiration",
