@@ -22,18 +22,21 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Tests the client against three real nodes. The last test before the nested class kills the leader. */
+/** Tests the client against three real nodes. The last test kills the leader. */
 @Isolated("the nodes use enough CPU to make other tests time out")
+@TestClassOrder(ClassOrderer.OrderAnnotation.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 class ClusterTest
@@ -73,6 +76,7 @@ class ClusterTest
     }
 
     @Nested
+    @Order(1)
     @Execution(ExecutionMode.SAME_THREAD)
     class CopyFaults extends CopyFaultContract {
 
@@ -352,13 +356,19 @@ class ClusterTest
         return servers.requests().send(Request.get(Request.path("locks", lock))).json();
     }
 
-    /** No lock is lost, the tokens stay the same, and every waiter is served. No message is lost either. */
-    @Test
-    @Order(Integer.MAX_VALUE)
-    void locksAndWaitsSurviveTheLeadersDeathWithDefaultSettings() throws Exception {
-        try (var client = Holdfast.connect(servers.addresses())) {
-            freezeAndKillLeadersUnderLoad(client);
-            assertEquals(0, client.statistics().sessionsLost());
+    /** Nested classes run after the methods. */
+    @Nested
+    @Order(2)
+    @Execution(ExecutionMode.SAME_THREAD)
+    class LeaderFaults {
+
+        /** No lock is lost, the tokens stay the same, and every waiter is served. No message is lost either. */
+        @Test
+        void locksAndWaitsSurviveTheLeadersDeathWithDefaultSettings() throws Exception {
+            try (var client = Holdfast.connect(servers.addresses())) {
+                freezeAndKillLeadersUnderLoad(client);
+                assertEquals(0, client.statistics().sessionsLost());
+            }
         }
     }
 

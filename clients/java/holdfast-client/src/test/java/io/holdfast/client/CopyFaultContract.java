@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -53,7 +54,6 @@ abstract class CopyFaultContract {
     void start(@TempDir Path temporary) throws IOException {
         directory = temporary;
         servers = servers();
-        servers.restartKilledNodes();
         holdfast = servers.client().build();
         cache = holdfast.cache(CopyReader.CACHE);
         cache.createIfMissing(CacheSettings.defaults().clientCopies(true));
@@ -190,6 +190,7 @@ abstract class CopyFaultContract {
     }
 
     @Test
+    @Tag("prove")
     @Order(3)
     void clientsOfPausedAndKilledNodesReadNothingStale() throws Exception {
         var failing = servers.leader();
@@ -212,5 +213,6 @@ abstract class CopyFaultContract {
         awaitCopies(mobile);
         writeAll();
         awaitReads(mobile);
+        servers.restartKilledNodes();
     }
 }

@@ -97,6 +97,7 @@ public final class ServerCluster implements AutoCloseable {
                 jar.toString(),
                 "--server.address=127.0.0.1",
                 "--server.port=" + port,
+                "--holdfast.data-groups=2", // the fewest with which requests span groups
                 "--holdfast.node.id=" + node,
                 "--holdfast.node.data-dir=" + directory.resolve(node).toAbsolutePath(),
                 "--holdfast.cluster.members=" + String.join(",", members)));

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ExecutionException;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.test.support.AbstractExtensibleLockProviderIntegrationTest;
 import org.junit.jupiter.api.AutoClose;
@@ -225,6 +226,13 @@ class SecuredServerTest extends ServerFixture {
         @Override
         protected void assertUnlocked(String lock) {
             assertThat(isFree(lock)).isTrue();
+        }
+
+        @Test
+        @Tag("prove")
+        @Override
+        public void fuzzTestShouldPass() throws ExecutionException, InterruptedException {
+            super.fuzzTestShouldPass();
         }
 
         private boolean isFree(String lock) {
