@@ -6,8 +6,11 @@ CI_STATE=$PWD/target/ci
 # A program that starts a container engine with the base images. It is optional: a running engine pulls its images.
 : "${CI_BASE_IMAGES:=../shared/tools/base-images}"
 
-JAVA_HOME=$(.ci/find-jdk) || exit 2
-export JAVA_HOME
+if [ -z "${JAVA_HOME:-}" ]; then
+  JAVA_HOME=$(command -v javac) || { echo "no JDK found; install JDK 25, or set JAVA_HOME to it" >&2; exit 2; }
+  JAVA_HOME=$(readlink -f "$JAVA_HOME")
+  export JAVA_HOME=${JAVA_HOME%/bin/javac}
+fi
 export PATH=$PWD/target/tools/bin:$PWD/target/tools/conda/bin:$PATH
 export HOLDFAST_DISPOSABLE_CACHE=$PWD/target/disposable-cache
 

@@ -16,9 +16,6 @@ updates:
       interval: weekly
     ignore:
       - dependency-name: "io.holdfast:*"
-      # One module tests the starter with Spring Boot 3.
-      - dependency-name: "org.springframework.boot:*"
-        update-types: ["version-update:semver-major"]
     groups:
       java-clients:
         update-types: [minor, patch]
@@ -35,7 +32,7 @@ updates:
     schedule:
       interval: monthly
     ignore:
-      # The client has the types of the oldest Node.js that it supports, and the tools those of the required one.
+      # These types must match the required Node.js.
       - dependency-name: "@types/node"
         update-types: ["version-update:semver-major"]
     groups:

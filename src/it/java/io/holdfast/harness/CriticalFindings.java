@@ -32,7 +32,7 @@ public final class CriticalFindings implements AutoCloseable {
         }
     }
 
-    /** Nodes that are down, and those of a release without the diagnosis, report nothing. */
+    /** Nodes that are down report nothing. */
     private void poll(String node) {
         if (http.get(node, DiagnosisProbe.PATH) instanceof Answered answer && answer.status() == 200) {
             reports.incrementAndGet();

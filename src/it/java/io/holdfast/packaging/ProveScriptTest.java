@@ -34,12 +34,10 @@ class ProveScriptTest {
 
     @BeforeEach
     void copy() throws Exception {
-        repository = new ScratchRepository(home, "prove/run prove/*.sh .ci/find-jdk");
+        repository = new ScratchRepository(home, "prove/run prove/*.sh");
         repository.output("""
                 stub() { printf '#!/bin/sh\\n%s\\n' "$2" >"$1"; chmod +x "$1"; }
                 mkdir ~/bin
-                stub ~/bin/javac true
-                echo 'JAVA_VERSION="25"' >~/release
                 stub ~/bin/docker 'exit 1'
                 stub prove/build-release true
                 stub prove/find-bugs true
@@ -203,6 +201,6 @@ class ProveScriptTest {
 
     private ScratchRepository.Outcome prove(String arguments, String report) throws Exception {
         Files.writeString(home.resolve("report"), report);
-        return repository.run("JAVA_HOME=~ prove/run " + arguments);
+        return repository.run("prove/run " + arguments);
     }
 }
