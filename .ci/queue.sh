@@ -91,13 +91,12 @@ start_ready_jobs() {
 record_node_processes() {
   local job id pid seconds command
   while read -r id pid seconds command; do
-    [[ $command = /*holdfast.jar\ *--server.port=* ]] || continue
     [[ $command = *-Dholdfast.launched-as=* ]] || seconds=0
     for job in "${!session[@]}"; do
       # Unit tests start only stubs.
       if [[ ${session[$job]} = "$id" && ${STAGE[$job]} != unit ]]; then echo "$seconds" >"$CI_STATE/$job.nodes/$pid"; fi
     done
-  done < <(ps -ww -C java -o sid=,pid=,times=,args=)
+  done < <(ps -ww -C java -o sid=,pid=,times=,args= | grep -E '^[0-9 ]+/.*holdfast\.jar .*--server\.port=')
 }
 
 finish_job() { # job

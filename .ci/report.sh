@@ -24,21 +24,25 @@ list_classes() {
     }'
 }
 
-print_slowest_classes() {
+# The unit tests of one JVM run concurrently, so only their elapsed time is known.
+print_costliest_classes() {
+  list_classes | sort -k 7,7rn | awk '
+    NR == 1 && $7 { print "\nCluster tests with the most CPU time, in seconds:\n    CPU elapsed  starts" }
+    NR <= 25 && $7 { printf "%7d %7d %7d  %s\n", $7, $1, $8, $5 }'
   list_classes | sort -rn | awk '
-    NR == 1 { print "\nSlowest classes, in seconds:\nelapsed     CPU  starts" }
-    NR <= 40 { printf "%7d %7s %7s  %s\n", $1, $7 ? $7 : "-", $7 ? $8 : "-", $5 }'
+    !$7 && ++count == 1 { print "\nSlowest other tests, in seconds:" }
+    !$7 && count <= 15 { printf "%7d  %s\n", $1, $5 }'
 }
 
-# Jobs overlap, so the elapsed times add up to more than the run. Containers count only in the machine's CPU time.
-print_costs() {
-  sort -s -k 1,1 "$CI_STATE/costs" | awk '
-    function line(e, c, s, name) { printf "%7d %7d %7d  %s\n", e, c, s, name }
-    function total() { if (stage != "") line(elapsed, cpu, starts, "= " stage); elapsed = cpu = starts = 0 }
-    NR == 1 { print "\nJobs and their sums by stage, in seconds:\nelapsed     CPU  starts" }
+# Jobs overlap, so the elapsed times add up to more than the run. Containers are no children of their jobs.
+print_costs() { # the machine's CPU seconds
+  sort -k 1,1 -k 4,4rn "$CI_STATE/costs" | awk -v machine="$1" '
+    function line(c, e, s, name) { printf "%7d %5.0f%% %7s %7s  %s\n", c, machine ? 100 * c / machine : 0, e, s, name }
+    function total() { if (stage != "") line(cpu, elapsed, starts, "= " stage); elapsed = cpu = starts = 0 }
+    NR == 1 { print "\nJobs and their sums by stage, in seconds:\n    CPU  share elapsed  starts" }
     $1 != stage { total(); stage = $1 }
-    { line($3, $4, $5, "  " $2); elapsed += $3; cpu += $4; starts += $5 }
-    END { total() }'
+    { line($4, $3, $5, "  " $2); elapsed += $3; cpu += $4; starts += $5; jobs += $4 }
+    END { total(); line(machine - jobs, "-", "-", "= containers, pods and all other processes") }'
 }
 
 machine_cpu_seconds() { awk '{ print int(($2 + $3 + $4 + $7 + $8) / 100); exit }' /proc/stat; }
@@ -48,7 +52,7 @@ repeat_command() { # class, report
   case $2 in
     clients/*) echo "./mvnw -f clients/java verify -Dtest=$1 -Dsurefire.failIfNoSpecifiedTests=false" ;;
     */surefire-reports/*) echo "./mvnw test -Pfull -Dtest=$1" ;;
-    *.ConformanceIT.xml | *.WorkerHistoriesIT.xml) echo clients/conformance/run ;;
+    *.ConformanceIT.xml | *.MixedLanguageIT.xml | *.WorkerHistoriesIT.xml) echo clients/conformance/run ;;
     *ContainerIT.xml) echo "./mvnw verify -Pcontainers -Dit.test=$1 $without_unit_tests" ;;
     *) echo "./mvnw verify -Pprocesses -Dit.test=$1 $without_unit_tests" ;;
   esac
