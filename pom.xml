@@ -71,7 +71,7 @@
         <holdfast.thorough>false</holdfast.thorough>
         <!-- The default build is the fast tier; the profiles below add the rest. -->
         <test.compiler-option>-proc:none</test.compiler-option>
-        <test.excluded-tags>slow,speed</test.excluded-tags>
+        <test.excluded-tags>slow,speed,prove</test.excluded-tags>
         <system-tests.skip>true</system-tests.skip>
         <processes.skip>true</processes.skip>
         <containers.skip>true</containers.skip>

@@ -12,6 +12,7 @@ remedy_if_missing() {
     openssl | curl | npm) is_installed "$1" || echo "install $1: apt install $1" ;;
     faketime) compgen -G '/usr/lib/*-linux-gnu/faketime/libfaketimeMT.so.1' >/dev/null || echo "install libfaketime: apt install faketime" ;;
     browser) is_installed chromium || is_installed chromium-browser || is_installed google-chrome || echo "install Chromium: apt install chromium" ;;
+    powershell) is_installed pwsh || echo "install PowerShell 7, so that pwsh is on the PATH" ;;
     root) [ "$(id -u)" = 0 ] || echo "run as root, which may mount file systems" ;;
     powercuts)
       { [ "$(id -u)" = 0 ] && is_installed mkfs.ext4 && losetup -f >/dev/null 2>&1; } ||

@@ -9,7 +9,6 @@ import io.holdfast.fixture.Tool;
 import io.holdfast.harness.CustomizedCluster;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.testing.Eventually;
-import io.holdfast.workload.LoadThrottle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +56,7 @@ class CustomizedClusterIT {
     Stream<DynamicTest> httpExamplesReturnTheExpectedResponses(@TempDir Path copies) throws IOException {
         // The story repeats requests of the other files, and restarts a node.
         return ReleasedVersion.list(HttpFileTests.FOLDER, "*.http").stream()
-                .filter(file -> LoadThrottle.THOROUGH || !file.endsWith(HttpFileTests.STORY))
+                .filter(file -> !file.endsWith(HttpFileTests.STORY))
                 .map(file -> DynamicTest.dynamicTest(file.toString(), () -> run(file, copies)));
     }
 

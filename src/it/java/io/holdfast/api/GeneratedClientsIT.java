@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.SharedCluster;
 import io.holdfast.fixture.Tool;
+import io.holdfast.testing.ProveOnly;
 import io.holdfast.web.Http;
 import java.io.File;
 import java.io.IOException;
@@ -24,7 +25,6 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.OS;
 import org.springframework.util.FileSystemUtils;
 
@@ -68,6 +68,7 @@ class GeneratedClientsIT {
     }
 
     @Test
+    @ProveOnly
     void generatedJavaClientWorksAgainstAFollower() throws Exception {
         var home = emptied("java");
         generate(
@@ -105,7 +106,7 @@ class GeneratedClientsIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
+    @ProveOnly
     void generatedTypeScriptClientsWorkAgainstAFollower() throws Exception {
         assumeTrue(isRequired() || new Tool("npm").isInstalled(), "no npm is installed");
         var home = Files.createDirectories(HOME.resolve("typescript")).toAbsolutePath();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.fixture.Lane;
 import io.holdfast.testing.Eventually;
+import io.holdfast.testing.ProveOnly;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +24,6 @@ import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +32,7 @@ import tools.jackson.databind.JsonNode;
 /** Runs the pattern of {@code docs/guides/job-results.md} in all clients, while workers and a leader are killed. */
 @Tag(Lane.CONFORMANCE)
 @EnabledOnOs(OS.LINUX)
-@EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
+@ProveOnly
 class JobResultsIT {
 
     private static final String NAME = "jobs";

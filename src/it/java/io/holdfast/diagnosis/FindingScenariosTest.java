@@ -3,6 +3,7 @@ package io.holdfast.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.holdfast.testing.ProveOnly;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -24,6 +25,7 @@ class FindingScenariosTest {
                 .flatMap(type -> type.getMethods().stream())
                 .filter(method -> method.isAnnotatedWith(FindingScenario.class))
                 .filter(method -> method.isMetaAnnotatedWith(Testable.class))
+                .filter(method -> !method.isAnnotatedWith(ProveOnly.class))
                 .map(method -> method.getAnnotationOfType(FindingScenario.class))
                 .forEach(scenario -> uncovered.removeAll(List.of(scenario.value())));
 

@@ -3,6 +3,7 @@ package io.holdfast.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Lane;
+import io.holdfast.testing.ProveOnly;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -62,6 +63,7 @@ class DriftCheckIT extends OnKubernetes {
     }
 
     @Test
+    @ProveOnly
     void helmProceduresCheckWhatTheUpgradeWouldApply() throws IOException {
         var resize = withoutWaits(Procedure.HELM_RESIZE);
         var secure = withoutWaits(Procedure.HELM_SECURE);

@@ -3,6 +3,7 @@ package io.holdfast.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Lane;
+import io.holdfast.testing.ProveOnly;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,9 +13,15 @@ import org.junit.jupiter.api.Test;
 class OverlayProceduresIT extends ProcedureSteps {
 
     @Test
+    void uninstallingKeepsTheDataUntilItIsDeleted() {
+        install();
+        uninstall();
+    }
+
+    @Test
+    @ProveOnly
     void pageWorksFromTopToBottomAndLosesNothing() throws IOException {
-        atEnd(Procedure.DELETE_POLICY.text());
-        assertThat(shell.run(Procedure.INSTALL)).contains("\"leader\":\"holdfast-");
+        install();
         checkOwnOverlay();
         var client = new ClientPod(shell);
 
@@ -24,6 +31,11 @@ class OverlayProceduresIT extends ProcedureSteps {
         secure(client, Procedure.SECURE);
         monitor();
         uninstall();
+    }
+
+    private void install() {
+        atEnd(Procedure.DELETE_POLICY.text());
+        assertThat(shell.run(Procedure.INSTALL)).contains("\"leader\":\"holdfast-");
     }
 
     private void checkOwnOverlay() throws IOException {

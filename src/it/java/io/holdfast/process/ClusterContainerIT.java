@@ -7,6 +7,7 @@ import io.holdfast.harness.ContainerCluster;
 import io.holdfast.harness.Reply;
 import io.holdfast.harness.Reply.Answered;
 import io.holdfast.testing.Eventually;
+import io.holdfast.testing.ProveOnly;
 import io.holdfast.workload.MixedLoad;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.testcontainers.DockerClientFactory;
@@ -167,7 +167,7 @@ class ClusterContainerIT {
 
     /** {@link RollingRestartIT} covers this with processes, and the other tests here stop and start containers. */
     @Test
-    @EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
+    @ProveOnly
     void nothingIsLostInARollingRestart() {
         try (var load = new MixedLoad(cluster.names(), cluster::url, "roll-" + System.nanoTime(), CLIENTS)) {
             for (var node : cluster.names()) {
@@ -188,7 +188,7 @@ class ClusterContainerIT {
 
     /** {@link GrowAndShrinkIT} covers this with processes. */
     @Test
-    @EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
+    @ProveOnly
     void nothingIsLostWhenTheClusterGrowsToFiveAndShrinks() {
         var founders = cluster.names();
         try (var load = new MixedLoad(founders, cluster::url, "scale-" + System.nanoTime(), CLIENTS)) {

@@ -7,6 +7,7 @@ import io.holdfast.harness.Fault;
 import io.holdfast.harness.Links;
 import io.holdfast.harness.OnSharedCluster;
 import io.holdfast.harness.ProcessCluster;
+import io.holdfast.testing.ProveOnly;
 import io.holdfast.workload.CacheWorkload;
 import io.holdfast.workload.DeadlockWorkload;
 import io.holdfast.workload.ElectionWorkload;
@@ -21,12 +22,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Runs all primitives under load during faults; each workload checks its own guarantees. {@code -Dseed=...} repeats
- * the clients' random choices, and {@code -Dholdfast.soak=true} runs longer. The build covers each fault and each
- * workload; {@code -Dholdfast.thorough=true} runs all combinations, as {@code ./holdfast prove} does.
+ * the clients' random choices, and {@code -Dholdfast.soak=true} runs longer. CI covers each fault and each
+ * workload, and {@code ./holdfast prove} runs all combinations.
  */
 @OnSharedCluster
 @Timeout(1_800)
@@ -52,7 +52,7 @@ class FaultsIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
+    @ProveOnly
     void exclusionAndCachesHoldWhenTheLeaderIsCutOff() {
         assumeTrue(Links.supported(), "single links cannot be controlled here");
         SharedFault.inject(Fault.isolate(cluster), exclusionAndCaches());
@@ -66,12 +66,13 @@ class FaultsIT {
 
     @Test
     @Tag(Lane.SIGNALS)
+    @ProveOnly
     void waitsElectionsAndQueuesHoldWhenTheLeaderIsKilled() {
         SharedFault.inject(Fault.kill(cluster), waitsElectionsAndQueues());
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
+    @ProveOnly
     @Tag(Lane.SIGNALS)
     void waitsElectionsAndQueuesHoldWhenTheLeaderIsPausedPastAnElection() {
         SharedFault.inject(Fault.pause(cluster), waitsElectionsAndQueues());
@@ -84,7 +85,7 @@ class FaultsIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
+    @ProveOnly
     void waitsAndElectionsHoldWhenAFollowerCanReceiveButNotSend() {
         assumeTrue(Links.supported(), "single links cannot be controlled here");
         SharedFault.inject(Fault.mute(cluster), List.of(new DeadlockWorkload(cluster), new ElectionWorkload(cluster)));

@@ -13,6 +13,7 @@ import io.holdfast.harness.HttpApi;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.Reply.Answered;
 import io.holdfast.testing.Eventually;
+import io.holdfast.testing.ProveOnly;
 import io.holdfast.workload.MixedLoad;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +28,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 
@@ -98,7 +98,7 @@ class GrowAndShrinkIT {
 
     /** The node removed at the end still has pending group moves, which must be reassigned rather than awaited. */
     @Test
-    @EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
+    @ProveOnly
     void wipedNodeRejoinsAndCanBeRemovedBeforeItHasAllItsGroups() {
         cluster = failureArtifacts.of(ProcessCluster.open(plan("wipe-and-leave")));
         try (var api = new HttpApi(cluster::url, Duration.ofSeconds(5))) {
@@ -136,7 +136,7 @@ class GrowAndShrinkIT {
 
     /** A move can resume because its target is stored in the node registry, and the old replicas keep the data. */
     @Test
-    @EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
+    @ProveOnly
     void groupMoveCompletesWhicheverNodeIsKilled() {
         cluster = failureArtifacts.of(ProcessCluster.open(plan("killed-in-a-move")));
         try (var api = new HttpApi(cluster::url, Duration.ofSeconds(5))) {

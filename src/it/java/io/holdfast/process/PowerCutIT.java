@@ -12,6 +12,7 @@ import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.VoteRequest;
 import io.holdfast.linearizability.HoldMode;
 import io.holdfast.testing.Eventually;
+import io.holdfast.testing.ProveOnly;
 import io.holdfast.workload.HeldLocks;
 import io.holdfast.workload.LockAnswer;
 import io.holdfast.workload.LockKeepers;
@@ -84,6 +85,7 @@ class PowerCutIT {
     }
 
     @Test
+    @ProveOnly
     void nothingIsLostWhenANodeLosesItsPower() throws IOException {
         cut(
                 "one",

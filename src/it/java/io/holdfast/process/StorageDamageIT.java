@@ -16,6 +16,7 @@ import io.holdfast.harness.NodeLogFiles;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.RaftView;
 import io.holdfast.testing.Eventually;
+import io.holdfast.testing.ProveOnly;
 import io.holdfast.workload.HeldLocks;
 import io.holdfast.workload.LocksApi;
 import java.io.IOException;
@@ -31,7 +32,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
@@ -160,7 +160,7 @@ class StorageDamageIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
+    @ProveOnly
     void aFlippedBitInAClosedSegmentIsRefused() {
         cluster.requireProcess(follower);
         BooleanSupplier hasClosedSegment = () -> !files().closedSegments().isEmpty();
@@ -172,7 +172,7 @@ class StorageDamageIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
+    @ProveOnly
     void missingLogPreventsStartup() {
         cluster.kill(follower);
         var raft = NodeLogFiles.raftDirectory(cluster, follower);
@@ -196,7 +196,7 @@ class StorageDamageIT {
 
     /** A joining node receives a snapshot, and has no earlier data. */
     @Test
-    @EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
+    @ProveOnly
     void damagedSnapshotWithoutAFallbackPreventsStartup() {
         writeUntilPurgedPast(0);
         cluster.kill(follower);

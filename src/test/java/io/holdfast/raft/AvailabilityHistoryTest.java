@@ -1,6 +1,7 @@
 package io.holdfast.raft;
 
 import io.holdfast.testing.Concurrent;
+import io.holdfast.testing.ProveOnly;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.Seeds;
 import io.holdfast.testing.Slow;
@@ -19,14 +20,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(600)
 class AvailabilityHistoryTest {
 
-    /** The seeds are fixed, because histories differ widely in duration. Those of an ordinary build cover every step. */
+    /** The seeds are fixed, because histories differ widely in duration. Together they cover every step. */
     static Stream<Named<Long>> seeds() {
-        int count = Integer.getInteger("holdfast.histories", Boolean.getBoolean("holdfast.thorough") ? 12 : 6);
+        int count = Integer.getInteger("holdfast.histories", 12);
         return Seeds.count(count).including(7, 10).arguments().limit(count);
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @ProveOnly
     void anyIntactMajorityServesAndTheReportedToleranceIsTrue(long seed, @TempDir Path directory) throws IOException {
         check(new AvailabilityHistory(directory, seed), AvailabilityHistory::run);
     }

@@ -10,9 +10,9 @@ import io.holdfast.fence.FencePrimitive;
 import io.holdfast.group.MemberGroupPrimitive;
 import io.holdfast.lock.LockPrimitive;
 import io.holdfast.session.SessionPrimitive;
+import io.holdfast.testing.ProveOnly;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.Seeds;
-import io.holdfast.testing.Slow;
 import java.lang.reflect.Array;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -31,8 +31,8 @@ import org.springframework.util.ReflectionUtils;
  * Drives all state machines through a year of {@link SteadyUse}. Sizes are counted by reflection, including the stores,
  * so a table is found even if it is missing from the snapshot and the heap estimate.
  */
-@Slow
 @Randomized
+@ProveOnly
 class SimulatedYearTest {
 
     /** The primitives that keep their last 10,000 tickets, versions or tokens. */

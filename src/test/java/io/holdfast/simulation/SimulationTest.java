@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.testing.CommandShrinker;
 import io.holdfast.testing.Concurrent;
+import io.holdfast.testing.ProveOnly;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.Seeds;
-import io.holdfast.testing.Slow;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -38,7 +38,7 @@ class SimulationTest {
     }
 
     @Test
-    @Slow
+    @ProveOnly
     void theRunsCoverNearlyAllResultsAndEvents() {
         var tally = new Tally();
         for (long seed = 1; seed <= 20; seed++) {

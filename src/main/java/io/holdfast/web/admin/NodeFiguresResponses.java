@@ -17,8 +17,7 @@ final class NodeFiguresResponses {
             @Schema(description = "The version of the server; null if the build has no version information") @Nullable
             String version,
 
-            @Schema(description = "The commit that the server was built from; null if unknown")
-            @Nullable
+            @Schema(description = "The commit that the server was built from; null if unknown") @Nullable
             String commit,
 
             @Schema(description = "The highest feature level that the node supports")

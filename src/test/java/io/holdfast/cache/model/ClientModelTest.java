@@ -2,12 +2,12 @@ package io.holdfast.cache.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.testing.Slow;
+import io.holdfast.testing.ProveOnly;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Slow
+@ProveOnly
 class ClientModelTest {
 
     @Test

@@ -19,7 +19,7 @@ import static io.holdfast.cache.model.ModelBounds.Budget.TOKENS;
 import static io.holdfast.cache.model.ModelBounds.Budget.WRITE_BACKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.testing.Slow;
+import io.holdfast.testing.ProveOnly;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks that every run within the bounds satisfies all invariants, and that each rule is necessary: without it, some
  * run has a client-visible violation. Larger bounds are searched with {@code -Psoak}.
  */
-@Slow
+@ProveOnly
 class ModelTest {
 
     private static final int STATES_MAX = 40_000_000;
