@@ -3,30 +3,37 @@ package io.holdfast.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Lane;
+import io.holdfast.testing.ProveOnly;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Installs and upgrades the chart on a real Kubernetes. */
+/** Upgrades the chart of the latest release on a real Kubernetes. */
 @Tag(Lane.KUBERNETES)
 class HelmReleaseIT extends OnKubernetes {
 
     @Test
-    void newReleaseBecomesReadyAndRefusesAnotherStorageSize() {
+    void upgradeFromTheLatestReleaseKeepsTheVolumeAndRefusesUnsafeChanges() {
         shell.run("kubectl apply -f k8s/overlays/three/namespace.yaml");
-        shell.run(INSTALL + "--set founders=1,replicas=1");
+        shell.run(INSTALL_RELEASED + "--set founders=1,replicas=1");
+        awaitRollout();
+        var claims = claims();
+
+        shell.run(UPGRADE + "--set image.tag=latest");
         awaitRollout();
 
+        assertThat(get("pod/holdfast-0", "{.spec.containers[0].image}")).isEqualTo("holdfast:latest");
+        assertThat(claims()).isEqualTo(claims);
+        assertThat(shell.refusal(UPGRADE + "--set secure.enabled=true")).contains("Securing a running cluster");
         assertThat(shell.refusal(UPGRADE + "--set storage.size=20Gi")).contains("A larger volume");
-
         shell.run(UPGRADE + "--dry-run=server --set storage.size=5120Mi");
     }
 
     @Test
+    @ProveOnly
     void upgradeFromTheLatestReleaseUnderTrafficLosesNothing() {
         shell.run(INSTALL_RELEASED);
         awaitRollout();
         assertThat(shell.refusal(UPGRADE + "--set founders=1,replicas=2")).contains("would stop holdfast-2");
-        assertThat(shell.refusal(UPGRADE + "--set secure.enabled=true")).contains("Securing a running cluster");
         var claims = claims();
 
         new ClientPod(shell).underTraffic(() -> {

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Alters a log and rolls back a disk in a cluster with TLS, login, tracing and the mirror. The faults of the other
+ * Rolls back a disk in a cluster with TLS, login, tracing and the mirror. The faults of the other
  * {@link Regression}s have cheaper tests, so only {@link LifeTrial} runs them.
  */
 @NeedsRedis
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class LifeRegressionsIT {
 
     @ParameterizedTest
-    @EnumSource(names = {"DISPUTED_REPLICA", "FORGOTTEN_GRANT"})
+    @EnumSource(names = "FORGOTTEN_GRANT")
     void guaranteesHoldAfterEveryAction(Regression regression, @TempDir Path directory) throws Exception {
         var actions = Action.parse(regression.actions);
         try (var life = new ClusterLife(directory, actions)) {

@@ -37,10 +37,12 @@ class ProveScriptTest {
         repository = new ScratchRepository(home, "prove/run prove/*.sh");
         repository.output("""
                 stub() { printf '#!/bin/sh\\n%s\\n' "$2" >"$1"; chmod +x "$1"; }
-                mkdir ~/bin
+                mkdir ~/bin .ci packages
                 stub ~/bin/docker 'exit 1'
                 stub prove/build-release true
                 stub prove/find-bugs true
+                stub packages/build-image true
+                stub .ci/check-image true
                 stub prove/kubernetes 'echo "$*" >>~/calls'
                 stub mvnw 'case "$*" in *package*) exit ;; esac
                   echo "$*" >>~/maven-calls

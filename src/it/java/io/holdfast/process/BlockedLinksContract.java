@@ -129,13 +129,16 @@ abstract class BlockedLinksContract {
         firewall.unblockAll();
     }
 
-    /** Unless the run is thorough, the patterns alternate between the policies. */
+    /** Unless the run is thorough: a pattern with a hub, one without, and a partition. */
     static Stream<Arguments> faults() {
-        return Stream.of(LinkPattern.values())
-                .flatMap(pattern -> Stream.of(Policy.values())
-                        .filter(policy ->
-                                Boolean.getBoolean("holdfast.thorough") || policy.ordinal() == pattern.ordinal() % 2)
-                        .map(policy -> Arguments.of(pattern, policy)));
+        if (Boolean.getBoolean("holdfast.thorough")) {
+            return Stream.of(LinkPattern.values())
+                    .flatMap(pattern -> Stream.of(Policy.values()).map(policy -> Arguments.of(pattern, policy)));
+        }
+        return Stream.of(
+                Arguments.of(LinkPattern.ONE_WAY, Policy.DROP),
+                Arguments.of(LinkPattern.NO_OUTGOING, Policy.REJECT),
+                Arguments.of(LinkPattern.PARTITION, Policy.REJECT));
     }
 
     @ParameterizedTest(name = "{0}, {1}")

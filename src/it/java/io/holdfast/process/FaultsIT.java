@@ -25,8 +25,9 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Runs all primitives under load during faults; each workload checks its own guarantees. {@code -Dseed=...} repeats
- * the clients' random choices, and {@code -Dholdfast.soak=true} runs longer. CI covers each fault and each
- * workload, and {@code ./holdfast prove} runs all combinations.
+ * the clients' random choices, and {@code -Dholdfast.soak=true} runs longer. CI covers each workload, and
+ * leaves a muted follower to {@link MinorityIT} and the loss of all nodes to {@link PowerCutIT}. {@code ./holdfast prove}
+ * runs all combinations.
  */
 @OnSharedCluster
 @Timeout(1_800)
@@ -59,6 +60,7 @@ class FaultsIT {
     }
 
     @Test
+    @ProveOnly
     void exclusionAndCachesHoldWhenAFollowerCanReceiveButNotSend() {
         assumeTrue(Links.supported(), "single links cannot be controlled here");
         SharedFault.inject(Fault.mute(cluster), exclusionAndCaches());
@@ -93,6 +95,7 @@ class FaultsIT {
 
     @Test
     @Tag(Lane.SIGNALS)
+    @ProveOnly
     void queuesAndCachesHoldWhenAllNodesAreKilled() {
         SharedFault.inject(Fault.blackout(cluster), List.of(new QueueWorkload(cluster), new CacheWorkload(cluster)));
     }

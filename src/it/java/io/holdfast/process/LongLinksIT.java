@@ -9,6 +9,7 @@ import io.holdfast.harness.Links;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.RetryingClient;
 import io.holdfast.testing.Eventually;
+import io.holdfast.testing.ProveOnly;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import tools.jackson.databind.JsonNode;
 
 /** A failover among nodes that are far apart. {@link LongLinksTrial} measures the times. */
 @Timeout(600)
+@ProveOnly
 class LongLinksIT {
 
     private static final List<String> NODES = List.of("n1", "n2", "n3");

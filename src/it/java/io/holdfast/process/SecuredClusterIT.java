@@ -12,6 +12,7 @@ import io.holdfast.harness.Reply;
 import io.holdfast.harness.Reply.Answered;
 import io.holdfast.testing.Authority;
 import io.holdfast.testing.Eventually;
+import io.holdfast.testing.ProveOnly;
 import io.holdfast.workload.MixedLoad;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -245,6 +246,7 @@ class SecuredClusterIT {
     }
 
     @Test
+    @ProveOnly
     void securedClusterStaysAvailableWhenTheLeaderIsKilled() {
         var active = new CopyOnWriteArrayList<>(NODES);
         try (var clients = MixedLoad.withBacklog(() -> active, as(writerKey), "secured", 6)) {

@@ -17,6 +17,7 @@ import io.holdfast.security.FakeIssuer;
 import io.holdfast.testing.Authority;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.NeedsRedis;
+import io.holdfast.testing.ProveOnly;
 import io.holdfast.testing.RedisServer;
 import io.holdfast.workload.ServiceProbe;
 import io.holdfast.workload.UnreliableCallers;
@@ -39,6 +40,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -162,9 +164,18 @@ class UnreliableCallersIT {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void noNodeBecomesImpairedAndNoLeaderChanges(HttpClient.Version version) throws Exception {
+    @Test
+    void noNodeBecomesImpairedAndNoLeaderChanges() throws Exception {
+        assertNoImpairmentAndNoLeaderChange(HttpClient.Version.HTTP_2);
+    }
+
+    @Test
+    @ProveOnly
+    void noNodeBecomesImpairedAndNoLeaderChangesOverHttp1() throws Exception {
+        assertNoImpairmentAndNoLeaderChange(HttpClient.Version.HTTP_1_1);
+    }
+
+    private void assertNoImpairmentAndNoLeaderChange(HttpClient.Version version) throws Exception {
         var preferred = Placement.onAll(3, cluster.names()).leaders();
         var before = Eventually.until(
                 TIMEOUT,

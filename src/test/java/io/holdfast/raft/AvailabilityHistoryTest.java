@@ -4,7 +4,6 @@ import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.ProveOnly;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.Seeds;
-import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -14,33 +13,32 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@Slow
+@ProveOnly
 @Concurrent
 @Randomized
 @Timeout(600)
 class AvailabilityHistoryTest {
 
+    private static final int COUNT = Integer.getInteger("holdfast.histories", 12);
+
     /** The seeds are fixed, because histories differ widely in duration. Together they cover every step. */
     static Stream<Named<Long>> seeds() {
-        int count = Integer.getInteger("holdfast.histories", 12);
-        return Seeds.count(count).including(7, 10).arguments().limit(count);
+        return Seeds.count(COUNT).including(7, 10).arguments().limit(COUNT);
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
-    @ProveOnly
     void anyIntactMajorityServesAndTheReportedToleranceIsTrue(long seed, @TempDir Path directory) throws IOException {
         check(new AvailabilityHistory(directory, seed), AvailabilityHistory::run);
     }
 
     /** The included seeds cover dead nodes, both filters, a namesake, a copied disk, a removal and each remedy. */
     static Stream<Named<Long>> livenessSeeds() {
-        int count = Integer.getInteger("holdfast.histories", Boolean.getBoolean("holdfast.thorough") ? 12 : 4);
-        var seeds = Seeds.count(count);
+        var seeds = Seeds.count(COUNT);
         var first = Long.getLong("holdfast.first-history");
         return (first == null ? seeds.including(7, 10, 12, 19) : seeds.from(first))
                 .arguments()
-                .limit(count);
+                .limit(COUNT);
     }
 
     @ParameterizedTest

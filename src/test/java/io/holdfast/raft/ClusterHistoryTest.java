@@ -3,9 +3,9 @@ package io.holdfast.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.testing.Concurrent;
+import io.holdfast.testing.ProveOnly;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.Seeds;
-import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -31,10 +31,10 @@ import org.slf4j.LoggerFactory;
  * Runs random sequences of faults on three nodes while clients write. The cluster recovers from each fault before the
  * next. A seed determines the founding, the order of the faults and their targets, but not the timing of threads.
  */
-@Slow
 @Concurrent
 @Randomized
 @Timeout(600)
+@ProveOnly
 class ClusterHistoryTest {
 
     private static final List<String> NODES = List.of("n1", "n2", "n3");
