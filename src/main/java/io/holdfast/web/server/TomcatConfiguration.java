@@ -7,8 +7,10 @@ import io.holdfast.web.routing.DisconnectDetection;
 import io.holdfast.web.routing.HttpProtocol;
 import java.util.stream.Stream;
 import org.apache.catalina.Context;
+import org.apache.catalina.Engine;
 import org.apache.catalina.connector.Connector;
 import org.apache.catalina.core.StandardHost;
+import org.apache.catalina.core.StandardService;
 import org.apache.tomcat.util.buf.EncodedSolidusHandling;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
@@ -27,13 +29,21 @@ class TomcatConfiguration {
         @Override
         public void customize(TomcatServletWebServerFactory factory) {
             factory.setProtocol(HttpProtocol.class.getName());
-            factory.setEngineValves(Stream.concat(
-                            Stream.of(new ProxyHeaders(), CompletionValve.first(outcomes)),
-                            factory.getEngineValves().stream())
-                    .toList());
+            factory.setEngineValves(
+                    Stream.concat(Stream.of(CompletionValve.first(outcomes)), factory.getEngineValves().stream())
+                            .toList());
             factory.addEngineValves(CompletionValve.last(outcomes));
             factory.addContextCustomizers(this::report);
-            factory.addConnectorCustomizers(ProblemReports::passSlashes);
+            factory.addConnectorCustomizers(ProblemReports::passSlashes, ProblemReports::preserveProxyHeaders);
+        }
+
+        /** Adds the valve as soon as the engine exists. Spring Boot puts its RemoteIpValve before those of the factory. */
+        private static void preserveProxyHeaders(Connector connector) {
+            ((StandardService) connector.getService()).addPropertyChangeListener(change -> {
+                if (change.getNewValue() instanceof Engine engine) {
+                    engine.getPipeline().addValve(new ProxyHeaders());
+                }
+            });
         }
 
         /** Keeps encoded slashes and backslashes encoded: they are part of a name. */
