@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonPointer;
 import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.exc.InvalidFormatException;
 import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
@@ -37,6 +38,9 @@ final class JsonErrorText {
                 field(mismatched) + " must be " + expected(mismatched) + at(mismatched);
             case StreamConstraintsException large ->
                 "the body exceeds a limit of the JSON parser" + at(large) + ": " + large.getOriginalMessage();
+            case StreamReadException number
+            when number.getCause() instanceof NumberFormatException ->
+                "the exponent of a number in the body is too large; send it as a string";
             default ->
                 isUtf8(json)
                         ? "the body is not JSON" + at(e) + ": " + cause(e)

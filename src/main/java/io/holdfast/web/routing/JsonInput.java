@@ -113,8 +113,6 @@ public final class JsonInput {
             return value == null ? reader.readValue(EMPTY) : value;
         } catch (JacksonException e) {
             throw ProblemException.badRequest(JsonErrorText.explain(e, json));
-        } catch (NumberFormatException _) {
-            throw ProblemException.badRequest("the exponent of a number in the body is too large; send it as a string");
         }
     }
 

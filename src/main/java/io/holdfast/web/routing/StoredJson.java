@@ -22,7 +22,7 @@ public final class StoredJson {
                     .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                     .readTree(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
             return isPortable(value) ? value : null;
-        } catch (JacksonException | NumberFormatException _) {
+        } catch (JacksonException _) {
             return null;
         }
     }
