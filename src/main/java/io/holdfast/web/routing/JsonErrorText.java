@@ -40,7 +40,7 @@ final class JsonErrorText {
                 "the body exceeds a limit of the JSON parser" + at(large) + ": " + large.getOriginalMessage();
             case StreamReadException number
             when number.getCause() instanceof NumberFormatException ->
-                "the exponent of a number in the body is too large; send it as a string";
+                "the exponent of a number in the body is too large" + at(number) + "; send it as a string";
             default ->
                 isUtf8(json)
                         ? "the body is not JSON" + at(e) + ": " + cause(e)
