@@ -43,6 +43,8 @@
         <nullaway.version>0.14.4</nullaway.version>
         <jacoco.version>0.8.16</jacoco.version>
         <openapi-generator.version>7.29.0</openapi-generator.version>
+        <!-- Version 3.11 cannot copy the generator's jar from a repository that lacks its parent POM. -->
+        <maven-dependency-plugin.version>3.10.0</maven-dependency-plugin.version>
 
         <!--
             Error Prone: its own errors, none of its warnings, and these warnings turned into errors.

@@ -90,6 +90,7 @@ start_ready_jobs() {
 # Writes a file for each process of a node. The launcher's nodes are no children of the job, so theirs has their CPU time.
 record_node_processes() {
   local job id pid seconds command
+  # shellcheck disable=SC2009 # pgrep prints no CPU time, and bash reads the long lines of other JVMs slowly
   while read -r id pid seconds command; do
     [[ $command = *-Dholdfast.launched-as=* ]] || seconds=0
     for job in "${!session[@]}"; do
