@@ -12,6 +12,7 @@ import io.holdfast.linearizability.LockOutput.Released;
 import io.holdfast.linearizability.LockOutput.Seen;
 import io.holdfast.linearizability.Verdict.Linearizable;
 import io.holdfast.linearizability.Verdict.Violation;
+import io.holdfast.testing.ProveOnly;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@ProveOnly
 class RandomHistoryTest {
 
     private static final int CLIENTS = 20;

@@ -60,6 +60,33 @@ class GrowAndShrinkIT {
 
     @Test
     @FindingScenario(NODE_NOT_MEMBER)
+    void aNodeJoinsAndTheLeaderLeavesAndReturnsUnderLoad() {
+        cluster = failureArtifacts.of(ProcessCluster.open(plan("join-and-leave")));
+        try (var api = new HttpApi(cluster::url, Duration.ofSeconds(5))) {
+            http = api;
+            try (var clients = MixedLoad.withBacklog(() -> active, http, "replace", 16)) {
+                clients.awaitService();
+                long begun = System.nanoTime();
+                join("n4");
+                awaitEven();
+                clients.awaitService();
+                var leader = cluster.awaitLeader();
+                remove(leader);
+                clients.awaitService();
+                var gap = clients.longestGap(begun, System.nanoTime()).length();
+
+                killTheNewcomer(leader);
+                new DiagnosisProbe(http, leader).awaitGone(NODE_NOT_MEMBER);
+                clients.awaitService();
+
+                clients.conclude();
+                assertThat(gap).isLessThan(GAP_MAX);
+            }
+        }
+    }
+
+    @Test
+    @ProveOnly
     void aClusterGrowsFromThreeToFiveAndShrinksAgainUnderLoad() {
         cluster = failureArtifacts.of(ProcessCluster.open(plan("grow-and-shrink")));
         try (var api = new HttpApi(cluster::url, Duration.ofSeconds(5))) {
