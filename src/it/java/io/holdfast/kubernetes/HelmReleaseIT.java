@@ -23,7 +23,8 @@ class HelmReleaseIT extends OnKubernetes {
 
         assertThat(get("pod/holdfast-0", "{.spec.containers[0].image}")).isEqualTo("holdfast:latest");
         assertThat(claims()).isEqualTo(claims);
-        assertThat(shell.refusal(UPGRADE + "--set secure.enabled=true")).contains("Securing a running cluster");
+        assertThat(shell.refusal(UPGRADE + "--set replicas=2,secure.enabled=true"))
+                .contains("Securing a running cluster");
         assertThat(shell.refusal(UPGRADE + "--set storage.size=20Gi")).contains("A larger volume");
         shell.run(UPGRADE + "--dry-run=server --set storage.size=5120Mi");
     }
