@@ -40,7 +40,7 @@ import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.ClassPathResource;
 
-/** Tests that Spring Boot's cache settings are obeyed or reported, on versions 4 and 3.5. */
+/** Tests that Spring Boot's cache settings are obeyed or reported. */
 @Timeout(300)
 @Isolated("reads the log, and uses the JVM's JCache manager")
 class CacheSettingsTest {
