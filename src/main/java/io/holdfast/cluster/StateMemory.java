@@ -5,7 +5,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The heap usage of the replicated state on this node, and its limit. */
-public interface StateMemory {
+public interface StateMemory extends HeapConsumer {
 
     /**
      * A consumer that has requested the data that others add to it.
@@ -17,9 +17,6 @@ public interface StateMemory {
 
     /** Sets the function that identifies subscribers. It returns null for any other consumer. */
     void identifySubscribers(Function<LimitConsumer, @Nullable Subscriber> subscribers);
-
-    /** The estimated size of the state. */
-    long usedBytes();
 
     /** The limit; beyond it, commands that may enlarge the state are rejected. */
     long maxBytes();

@@ -18,6 +18,7 @@ import io.holdfast.raft.group.ReplicaExecution;
 import io.holdfast.raft.peer.LeaderCalls;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.peer.ResponseBacklog;
 import io.holdfast.session.SessionCommand.AdvanceSequence;
 import io.holdfast.wire.Codec;
 import java.time.Duration;
@@ -202,6 +203,7 @@ final class RoutedDataGroup implements DataGroup {
 
     @Override
     public <A extends RemoteQueryResult> @Nullable A askLocal(RemoteQuery<A> remoteQuery) {
+        ResponseBacklog.awaitRoom();
         var here = here();
         if (here == null) {
             return null;

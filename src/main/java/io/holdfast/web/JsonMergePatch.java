@@ -10,12 +10,12 @@ public final class JsonMergePatch {
 
     private JsonMergePatch() {}
 
-    /** Returns the patched document. The arguments are not modified. */
+    /** Returns the patched document. The target is modified, so that no second tree is needed. */
     public static JsonNode merge(JsonNode target, JsonNode patch) {
         if (!(patch instanceof ObjectNode changes)) {
             return patch;
         }
-        var merged = target instanceof ObjectNode object ? object.deepCopy() : JsonNodeFactory.instance.objectNode();
+        var merged = target instanceof ObjectNode object ? object : JsonNodeFactory.instance.objectNode();
         changes.properties().forEach(change -> {
             if (change.getValue().isNull()) {
                 merged.remove(change.getKey());

@@ -28,8 +28,9 @@ public record ListQuery(
         return row == null ? null : RequestInput.name(name, row);
     }
 
+    /** The page size. Memory for the page is reserved. */
     public int rows() {
-        return RequestInput.limit(limit);
+        return Page.reserve(RequestInput.limit(limit));
     }
 
     /** The page size for lists with statistics, which is lower because each row costs more. */
@@ -39,6 +40,6 @@ public record ListQuery(
             throw ProblemException.badRequest("with \"stats\", \"limit\" must be between 1 and " + WITH_STATS_MAX
                     + ", not " + rows + "; pass the cursor to get the next page");
         }
-        return rows;
+        return Page.reserve(rows);
     }
 }

@@ -13,7 +13,16 @@ public final class Page {
     /** The version of the cursor format. */
     private static final char FORM = '1';
 
+    /** The heap for a row with long names, while its page is collected from the groups and nodes. */
+    private static final int ROW_BYTES = 1_024;
+
     private Page() {}
+
+    /** Reserves memory of the current request for this many rows, and returns that number. */
+    public static int reserve(int rows) {
+        RequestMemory.current().reserve((long) ROW_BYTES * rows);
+        return rows;
+    }
 
     /** Encodes a cursor that continues after this row; null if there is no further page. */
     public static @Nullable String cursorAfter(@Nullable Object last) {

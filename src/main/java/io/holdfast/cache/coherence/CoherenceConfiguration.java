@@ -14,6 +14,7 @@ import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.DataGroups;
 import io.holdfast.cluster.FeatureLevel;
+import io.holdfast.cluster.HeapConsumer;
 import io.holdfast.cluster.LifecycleStep;
 import io.holdfast.cluster.NodeMessenger;
 import io.holdfast.cluster.NodeRegions;
@@ -64,7 +65,7 @@ class CoherenceConfiguration {
                 gates,
                 featureLevel,
                 copyPolicy,
-                properties,
+                properties.forHeap(runtime.heapBytes()),
                 clock,
                 runtime.heapBytes(),
                 new HomeMeters(registry),
@@ -98,14 +99,17 @@ class CoherenceConfiguration {
     }
 
     @Bean
-    UsageSource coherenceUsage(CoherentGroups groups, CoherenceProperties properties) {
+    UsageSource coherenceUsage(CoherentGroups groups, CoherenceProperties properties, NodeRuntime runtime) {
+        long copyBytes = properties.forHeap(runtime.heapBytes()).copyBytes();
         return report -> {
-            report.add(
-                    Limit.NEAR_CACHE,
-                    groups.nearBytes(),
-                    Math.max(1, properties.nearBytes().toBytes()));
+            report.add(Limit.NEAR_CACHE, groups.nearBytes(), Math.max(1, copyBytes));
             report.add(Limit.CLIENT_LEASES, groups.clients().leaseCount(), ClientCopies.LEASES_MAX);
         };
+    }
+
+    @Bean
+    HeapConsumer nearCacheMemory(CoherentGroups groups) {
+        return groups::nearBytes;
     }
 
     @Bean

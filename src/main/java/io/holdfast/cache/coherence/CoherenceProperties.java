@@ -3,6 +3,8 @@ package io.holdfast.cache.coherence;
 import io.holdfast.cache.CacheLimits;
 import io.holdfast.cache.protocol.HomeSettings;
 import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
@@ -10,7 +12,8 @@ import org.springframework.util.unit.DataSize;
 /**
  * Configuration of the copies that nodes keep.
  *
- * @param nearBytes memory for copies on this node, shared by all data groups; with 0, this node keeps none
+ * @param nearBytes memory for copies on this node, shared by all data groups; with 0, this node keeps none. By
+ *     default 64 MB, or an eighth of the heap if that is less
  * @param lease how long this node may serve its copies after renewing its lease
  * @param idle a node that has read nothing of a data group for this long lets its lease for that group expire
  * @param directoryLines maximum number of entries in a data group's directory of copies; 0 derives it from an eighth
@@ -21,7 +24,7 @@ import org.springframework.util.unit.DataSize;
  */
 @ConfigurationProperties("holdfast.cache")
 record CoherenceProperties(
-        @DefaultValue("64MB") DataSize nearBytes,
+        @Nullable DataSize nearBytes,
         @DefaultValue("3s") Duration lease,
         @DefaultValue("60s") Duration idle,
         @DefaultValue("0") int directoryLines,
@@ -33,6 +36,9 @@ record CoherenceProperties(
      * lease, so this value must never decrease.
      */
     static final long CLIENT_LEASE_MILLIS_MAX = 1_500;
+
+    private static final long NEAR_BYTES_DEFAULT = 64L << 20;
+    private static final int PART_FOR_COPIES = 8;
 
     private static final long RESEND_MILLIS = 250;
     private static final long SLACK_MILLIS = 100;
@@ -51,11 +57,23 @@ record CoherenceProperties(
             throw new IllegalArgumentException(
                     "holdfast.cache.lease is " + lease + "; it must be between 500ms and 60s, for example 3s");
         }
-        if (nearBytes.isNegative() || directoryLines < 0 || uselessCopies < 1) {
+        if ((nearBytes != null && nearBytes.isNegative()) || directoryLines < 0 || uselessCopies < 1) {
             throw new IllegalArgumentException(
                     "holdfast.cache.near-bytes and holdfast.cache.directory-lines must be at least 0, and"
                             + " holdfast.cache.useless-copies must be at least 1");
         }
+    }
+
+    /** These settings with the default memory for copies that suits the heap. */
+    CoherenceProperties forHeap(long heapBytes) {
+        var bytes = Objects.requireNonNullElse(
+                nearBytes, DataSize.ofBytes(Math.min(NEAR_BYTES_DEFAULT, heapBytes / PART_FOR_COPIES)));
+        return new CoherenceProperties(bytes, lease, idle, directoryLines, uselessCopies, unshared);
+    }
+
+    /** The memory for copies on this node. */
+    long copyBytes() {
+        return nearBytes == null ? NEAR_BYTES_DEFAULT : nearBytes.toBytes();
     }
 
     /**
@@ -83,7 +101,7 @@ record CoherenceProperties(
 
     /** Memory for recording the copies that clients hold. */
     long clientDirectoryBytes() {
-        return nearBytes.toBytes() / 2;
+        return copyBytes() / 2;
     }
 
     private static int linesWithin(long bytes) {

@@ -103,7 +103,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
             var home = new HomeGate(group, settings, dependencies.copyPolicy(), this, meters, messageCodec, timeout);
             dependencies.gates().install(group.name(), home);
             var route = new RoutedHomeClient(group, home, nodeMessenger, messageCodec);
-            long bytes = properties.nearBytes().toBytes() / entryRouter.count();
+            long bytes = properties.copyBytes() / entryRouter.count();
             var node = new LocalCopies(
                     group,
                     bytes,

@@ -52,7 +52,7 @@ final class LeaseRenewal {
         this.threads = threads;
         this.leaseMillis = properties.lease().toMillis();
         this.idleMillis = properties.idle().toMillis();
-        this.keepsCopies = properties.nearBytes().toBytes() > 0;
+        this.keepsCopies = properties.copyBytes() > 0;
     }
 
     /** How often a lease of this node expired while there were copies under it. */

@@ -5,6 +5,7 @@ import io.holdfast.cache.access.EntryAccess;
 import io.holdfast.cache.access.ReadConsistency;
 import io.holdfast.cache.access.ReadResult;
 import io.holdfast.cache.catalog.CacheDefinition;
+import io.holdfast.web.RequestMemory;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,11 +37,14 @@ public final class BatchReader {
         record Omitted(String key, long version) implements ItemRead {}
     }
 
-    /** Maximum size of all values in one response. */
-    private static final long ANSWER_BYTES_MAX = 4L << 20;
-
     /** Number of entries to read at a time while their sizes are unknown. */
-    private static final int READ_TOGETHER = 16;
+    private static final int READ_TOGETHER_MIN = 16;
+
+    /** Limits the threads of a request, and the values that are read in vain if they are larger than the earlier ones. */
+    private static final int READ_TOGETHER_MAX = 128;
+
+    /** The heap for a thread that reads an entry from its home. */
+    private static final long READ_BYTES = 8 * 1_024;
 
     private final CacheRouter cacheRouter;
     private final EntryAccess entryAccess;
@@ -67,55 +71,44 @@ public final class BatchReader {
         names.forEach(name -> cacheRouter.ensurePartition(cache, cacheRouter.homeOf(name)));
         // Copies are registered before the entries are read, so that every later change invalidates them.
         var lifetimes = holder == null ? Collections.nCopies(names.size(), 0L) : leasing.grant(holder, names);
-        var results = new ArrayList<ItemRead>();
-        long bytes = 0;
-        while (results.size() < names.size() && bytes <= ANSWER_BYTES_MAX) {
-            int read = results.size();
-            var some = names.subList(read, Math.min(names.size(), read + together(read, bytes)));
-            for (var readResult : readAll(some)) {
-                readCounters.count(names.get(results.size()), ReadCounters.Kind.of(readResult));
-                var key = names.get(results.size()).key();
-                long copyMillis = lifetimes.get(results.size());
-                var content = readResult.content();
-                if (readResult.state() != ReadResult.State.PRESENT || content == null) {
-                    results.add(new ItemRead.Missing(key, readResult.state(), copyMillis));
-                    continue;
-                }
-                var plain = ValueCompression.plain(content);
-                bytes += plain.remaining();
-                results.add(
-                        bytes > ANSWER_BYTES_MAX
-                                ? new ItemRead.Omitted(key, readResult.version())
-                                : new ItemRead.Found(key, readResult, plain, content.type(), copyMillis));
-            }
+        var memory = RequestMemory.current();
+        var results = new BatchResults(names, lifetimes, memory);
+        for (int read = 0; read < names.size() && !results.isFull(); ) {
+            int end = Math.min(names.size(), read + together(read, results.bytes()));
+            readAll(names, read, end, results, memory);
+            read = end;
         }
-        names.subList(results.size(), names.size()).forEach(name -> results.add(new ItemRead.Omitted(name.key(), 0)));
-        return results;
+        return results.toList();
     }
 
     /** Reads local copies on this thread, and the other entries in parallel. */
-    private List<ReadResult> readAll(List<CacheKey> keys) {
-        var results = new ArrayList<ReadResult>(keys.size());
+    private void readAll(List<CacheKey> keys, int from, int to, BatchResults results, RequestMemory memory) {
         var misses = new ArrayList<Integer>();
-        for (var key : keys) {
-            var copy = entryAccess.read(key, ReadConsistency.LOCAL_COPY);
+        for (int index = from; index < to && !results.isFull(); index++) {
+            var copy = entryAccess.read(keys.get(index), ReadConsistency.LOCAL_COPY);
             if (copy.state() == ReadResult.State.UNKNOWN) {
-                misses.add(results.size());
+                misses.add(index);
+            } else {
+                results.add(index, counted(keys.get(index), copy));
             }
-            results.add(copy);
         }
-        var fetched =
-                cacheRouter.each(misses, index -> entryAccess.read(keys.get(index), ReadConsistency.LINEARIZABLE));
-        for (int i = 0; i < misses.size(); i++) {
-            results.set(misses.get(i), fetched.get(i));
-        }
-        return results;
+        memory.reserve(READ_BYTES * misses.size());
+        var unused = cacheRouter.each(misses, index -> {
+            var key = keys.get(index);
+            results.add(index, counted(key, entryAccess.read(key, ReadConsistency.LINEARIZABLE)));
+            return index;
+        });
+        memory.release(READ_BYTES * misses.size());
+    }
+
+    private ReadResult counted(CacheKey key, ReadResult readResult) {
+        readCounters.count(key, ReadCounters.Kind.of(readResult));
+        return readResult;
     }
 
     /** How many entries to read next, estimated from the remaining space and the sizes read so far. */
     private static int together(int read, long bytes) {
-        return read == 0
-                ? READ_TOGETHER
-                : (int) Math.max(READ_TOGETHER, (ANSWER_BYTES_MAX - bytes) * read / Math.max(read, bytes));
+        long fitting = (BatchResults.BYTES_MAX - bytes) * read / Math.max(1, Math.max(read, bytes));
+        return Math.clamp(fitting, READ_TOGETHER_MIN, READ_TOGETHER_MAX);
     }
 }

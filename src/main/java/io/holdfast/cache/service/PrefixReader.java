@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
@@ -68,9 +69,10 @@ final class PrefixReader {
                 throw ProblemException.badRequest("a view of " + query.cache()
                         + " would lack the entries that only Redis has; use a cache without backing");
             }
+            var bytes = new AtomicLong();
             var parts = cacheRouter.each(groups(query), group -> {
                 cacheRouter.ensurePartition(cache, group);
-                return readSettled(() -> cacheRouter.group(group).ask(query), start);
+                return withinLimit(readSettled(() -> cacheRouter.group(group).ask(query), start), bytes);
             });
             if (parts.stream().allMatch(part -> part.birth() == cache.birth())) {
                 return merge(query.prefix(), parts);
@@ -78,6 +80,16 @@ final class PrefixReader {
             Thread.sleep(RETRY_INTERVAL);
         } while (System.nanoTime() - start < TIMEOUT.toNanos());
         throw new NoLeaderException(query.cache() + " is repeatedly deleted and created again");
+    }
+
+    /** Discards the entries of a part as soon as all parts together are too large. */
+    private static PrefixEntries withinLimit(PrefixEntries part, AtomicLong bytes) {
+        long size = part.entries().stream()
+                .mapToLong(entry -> entry.content().size())
+                .sum();
+        return bytes.addAndGet(size) > CacheLimits.VIEW_BYTES_MAX
+                ? new PrefixEntries(part.birth(), List.of(), true, part.validMillis())
+                : part;
     }
 
     /**

@@ -83,6 +83,11 @@ public final class ValueCompression {
         }
     }
 
+    /** The heap that a value takes together with its {@linkplain #plain plain} form. */
+    public static long heapBytes(EntryContent content, ByteBuffer plain) {
+        return (long) plain.capacity() + (content.deflated() ? content.size() : 0);
+    }
+
     /** Clamps a buffer size to the range of possible uncompressed sizes. */
     private static int roomFor(long bytes) {
         return Math.clamp(bytes, DEFLATED_BYTES_MIN, CacheLimits.VALUE_BYTES_MAX);

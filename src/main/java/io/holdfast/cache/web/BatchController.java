@@ -5,6 +5,7 @@ import io.holdfast.cache.web.CacheResponses.ItemsView;
 import io.holdfast.web.Api;
 import io.holdfast.web.routing.DataGroupMutation;
 import io.holdfast.web.routing.JsonInput;
+import io.holdfast.web.routing.OpaqueJson;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -17,6 +18,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.annotation.JsonDeserialize;
 
 /** Reads or changes many entries in one request. */
 @RestController
@@ -62,6 +64,7 @@ class BatchController {
             String key,
 
             @Schema(description = "The value: JSON, or a string in the given encoding", implementation = Object.class)
+            @JsonDeserialize(using = OpaqueJson.class)
             @Nullable
             JsonNode value,
 

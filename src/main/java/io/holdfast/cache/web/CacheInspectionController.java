@@ -79,6 +79,7 @@ class CacheInspectionController {
         var found = cacheRouter.existing(cache);
         var row = Page.rowBefore(cursor);
         int rows = RequestInput.limit(limit);
+        Page.reserve(rows * cacheRouter.groups().size());
         var asked = new Keys(found.cache(), row == null ? "" : row, rows, prefix.isEmpty() ? null : prefix);
         if (!prefix.isEmpty() && !cacheRouter.hasRevisedRules()) {
             throw new FeatureMissingException(

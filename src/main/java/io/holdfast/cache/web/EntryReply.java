@@ -3,6 +3,7 @@ package io.holdfast.cache.web;
 import io.holdfast.cache.EntryContent;
 import io.holdfast.cache.access.ReadResult;
 import io.holdfast.cache.service.ValueCompression;
+import io.holdfast.web.RequestMemory;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -25,13 +26,15 @@ final class EntryReply {
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
-        headers.entry(readResult);
         if (WriteOptions.matches(request, readResult.version())) {
+            headers.entry(readResult);
             response.setStatus(HttpServletResponse.SC_NOT_MODIFIED);
             return;
         }
-        headers.content(content.type());
         var value = ValueCompression.plain(content);
+        RequestMemory.of(request).reserve(ValueCompression.heapBytes(content, value));
+        headers.entry(readResult);
+        headers.content(content.type());
         response.setContentLength(value.remaining());
         response.getOutputStream().write(value.array(), value.arrayOffset() + value.position(), value.remaining());
     }

@@ -9,6 +9,7 @@ import io.holdfast.cache.service.CacheProblems;
 import io.holdfast.cache.service.ValueCompression;
 import io.holdfast.web.JsonMergePatch;
 import io.holdfast.web.ProblemException;
+import io.holdfast.web.RequestMemory;
 import io.holdfast.web.routing.StoredJson;
 import java.time.Duration;
 import org.springframework.stereotype.Component;
@@ -20,6 +21,9 @@ import tools.jackson.databind.json.JsonMapper;
 final class MergePatch {
 
     private static final ReadConsistency AT_THE_HOME = new ReadConsistency(true, false, Duration.ZERO, Duration.ZERO);
+
+    /** The old value, the new one, and the entry for the log. */
+    private static final long VALUE_COPIES = 3;
 
     private final EntryAccess entryAccess;
     private final JsonMapper mapper;
@@ -34,10 +38,15 @@ final class MergePatch {
     }
 
     EntryContent merge(CacheKey key, EntryContent content, JsonNode change) {
-        var target = StoredJson.parse(mapper, ValueCompression.plain(content));
-        if (target == null) {
+        var merged = StoredJson.withTree(
+                mapper,
+                ValueCompression.plain(content),
+                RequestMemory.current(),
+                target -> mapper.writeValueAsBytes(JsonMergePatch.merge(target, change)));
+        if (merged == null) {
             throw new ProblemException(CacheProblems.notJson(key));
         }
-        return ValueCompression.content(content.type(), mapper.writeValueAsBytes(JsonMergePatch.merge(target, change)));
+        RequestMemory.current().reserveAtLeast(VALUE_COPIES * merged.length);
+        return ValueCompression.content(content.type(), merged);
     }
 }

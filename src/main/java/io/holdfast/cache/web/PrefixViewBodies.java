@@ -3,6 +3,8 @@ package io.holdfast.cache.web;
 import io.holdfast.cache.CacheQueryResult.PrefixEntry;
 import io.holdfast.cache.service.PrefixView;
 import io.holdfast.cache.service.ValueCompression;
+import io.holdfast.web.RequestMemory;
+import io.holdfast.web.routing.ResponseContent;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import org.springframework.stereotype.Component;
@@ -44,7 +46,10 @@ final class PrefixViewBodies {
     byte[] of(PrefixView view, boolean isBase64) {
         return view.body(isBase64, () -> {
             var items = view.entries().stream().map(entry -> item(entry, isBase64));
-            return mapper.writeValueAsBytes(new Body(view.state(), items.toList()));
+            var content = ResponseContent.json(mapper, new Body(view.state(), items.toList()));
+            // The request that encodes the body reserves memory for all that share it, and for the entries.
+            RequestMemory.current().reserve(2 * content.length());
+            return content.toBytes();
         });
     }
 

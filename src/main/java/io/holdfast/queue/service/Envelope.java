@@ -29,6 +29,9 @@ public record Envelope(String contentType, SortedMap<String, String> attributes,
     /** Prefix of the attributes of a CloudEvent. */
     public static final String CLOUD_EVENT = "ce-";
 
+    /** The copies of a payload that a response needs: its bytes, and its text, which can take two bytes per character. */
+    public static final long RESPONSE_COPIES = 3;
+
     private static final byte FORM = 1;
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0," + (NAME_LENGTH_MAX - 1) + "}");
     private static final Pattern CONTENT_TYPE = Pattern.compile("[\\x20-\\x7e]{1," + CONTENT_TYPE_LENGTH_MAX + "}");

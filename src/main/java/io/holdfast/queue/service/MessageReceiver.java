@@ -7,7 +7,6 @@ import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.MessageLease;
 import io.holdfast.queue.QueueCommand.Receive;
 import io.holdfast.queue.QueueLimits;
-import io.holdfast.queue.QueueQueryResult;
 import io.holdfast.queue.QueueResult.Delivered;
 import io.holdfast.queue.QueueResult.Reason;
 import io.holdfast.queue.QueueResult.Refused;
@@ -151,11 +150,19 @@ public final class MessageReceiver {
             }
         }
 
+        private Delivery take(Shard shard, int max, ShardRouter.Submitter submitter) {
+            try {
+                return deliver(shard, max, submitter);
+            } catch (UndeliverableException e) {
+                throw requeue(e, mutation);
+            }
+        }
+
         /**
          * Receives from one shard. The idempotency keys of stored results are numbered without gaps, so that a retry finds
          * them all. An empty result that was replayed is not final, so the shard is asked again.
          */
-        private Delivery take(Shard shard, int max, ShardRouter.Submitter submitter) {
+        private Delivery deliver(Shard shard, int max, ShardRouter.Submitter submitter) {
             while (true) {
                 int number = stored.getOrDefault(shard, 0) + 1;
                 var command = command(shard, receiveOptions, max, QueueLimits.SEND_BYTES_MAX - bytes, mutation);
@@ -166,7 +173,7 @@ public final class MessageReceiver {
                     stored.put(shard, number);
                 }
                 var leases = reply.result() instanceof Refused ? List.<MessageLease>of() : leases(reply);
-                var messages = grants(queue, shard, leases, reply.attachment());
+                var messages = ReceivedMessages.of(queue, shard, leases, reply, mutation.memory());
                 boolean isEmpty = receiveOptions.isRetry() ? messages.isEmpty() : leases.isEmpty();
                 if (reply.replayed() && isEmpty) {
                     continue;
@@ -356,23 +363,10 @@ public final class MessageReceiver {
         return Results.expect(dataGroupReply.result(), Delivered.class).leases();
     }
 
-    /** Combines leases with their payloads. Messages that are no longer in flight are left out. */
-    static List<ReceivedMessage> grants(
-            QueueDefinition queue, Shard shard, List<MessageLease> leases, @Nullable Object attachment) {
-        if (leases.isEmpty()) {
-            return List.of();
-        }
-        if (!(attachment instanceof QueueQueryResult.Payloads(var bodies)) || bodies.size() != leases.size()) {
-            throw new IllegalStateException("the payloads of the received messages are missing");
-        }
-        var receivedMessages = new ArrayList<ReceivedMessage>(leases.size());
-        for (int i = 0; i < leases.size(); i++) {
-            var payload = bodies.get(i).payload();
-            if (payload != null) {
-                receivedMessages.add(new ReceivedMessage(queue, shard, leases.get(i), Envelope.open(payload)));
-            }
-        }
-        return receivedMessages;
+    /** Requeues the messages as if they had not been delivered, and returns the refusal of the request. */
+    ProblemException requeue(UndeliverableException undeliverable, DataGroupMutation mutation) {
+        claims.releaseUnclaimed(undeliverable.toRequeue(), mutation);
+        return undeliverable.refusal();
     }
 
     /** Returns the messages of one command that this attempt may deliver; see {@link DeliveryClaims}. */

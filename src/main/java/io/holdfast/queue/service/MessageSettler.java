@@ -4,7 +4,6 @@ import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.core.FeatureBound;
-import io.holdfast.queue.MessageLease;
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueCommand.Settle;
 import io.holdfast.queue.QueueCommand.SettleAndReceive;
@@ -20,6 +19,7 @@ import io.holdfast.web.Caller;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.RequestMemory;
 import io.holdfast.web.Results;
 import io.holdfast.web.routing.DataGroupMutation;
 import java.util.ArrayList;
@@ -86,6 +86,7 @@ public final class MessageSettler {
             List<Outcome> outcomes,
             List<ReceivedMessage> grants,
             boolean replayed,
+            @Nullable UndeliverableException undeliverable,
             @Nullable ClusterException failure) {}
 
     private final ShardRouter shardRouter;
@@ -127,7 +128,11 @@ public final class MessageSettler {
         }
         var outcomes = new Outcome[decisions.size()];
         var receivedMessages = new ArrayList<ReceivedMessage>();
+        Problem refusal = null;
         for (var one : replies) {
+            if (one.undeliverable() != null) {
+                refusal = messageReceiver.requeue(one.undeliverable(), mutation).problem();
+            }
             for (int i = 0; i < one.outcomes().size(); i++) {
                 outcomes[one.part().places().get(i)] = one.outcomes().get(i);
             }
@@ -136,9 +141,9 @@ public final class MessageSettler {
                         messageReceiver.claimed(one.grants(), one.replayed(), receiveOptions, mutation));
             }
         }
-        return receiveOptions != null && receivedMessages.isEmpty()
+        return receiveOptions != null && receivedMessages.isEmpty() && refusal == null
                 ? receive(queue, Arrays.asList(outcomes), receiveOptions, mutation)
-                : new Settlements(Arrays.asList(outcomes), receivedMessages, null);
+                : new Settlements(Arrays.asList(outcomes), receivedMessages, refusal);
     }
 
     private static void checkOwner(List<Decision> decisions, Caller caller) {
@@ -208,33 +213,28 @@ public final class MessageSettler {
         try {
             var submitted = shardRouter.submit(
                     part.queue(), mutation, "s" + part.shard().number(), command);
-            return reply(part, submitted);
+            return reply(part, submitted, mutation.memory());
         } catch (ClusterException e) {
             var outcome = e instanceof OutcomeUnknownException ? Outcome.UNKNOWN : Outcome.UNAVAILABLE;
             return new PartReply(
-                    part, part.settlements().stream().map(_ -> outcome).toList(), List.of(), false, e);
+                    part, part.settlements().stream().map(_ -> outcome).toList(), List.of(), false, null, e);
         }
     }
 
-    private static PartReply reply(Part part, DataGroupReply dataGroupReply) {
-        return switch (dataGroupReply.result()) {
-            case Settled(var settlings) -> reply(part, settlings, List.of(), dataGroupReply);
-            case SettledAndReceived(var settlings, var leases) -> reply(part, settlings, leases, dataGroupReply);
-            default -> throw Results.unexpected(dataGroupReply.result());
+    private static PartReply reply(Part part, DataGroupReply reply, RequestMemory memory) {
+        var result = switch (reply.result()) {
+            case Settled(var settlings) -> new SettledAndReceived(settlings, List.of());
+            case SettledAndReceived both -> both;
+            default -> throw Results.unexpected(reply.result());
         };
-    }
-
-    private static PartReply reply(
-            Part part,
-            List<QueueResult.SettleOutcome> settlings,
-            List<MessageLease> leases,
-            DataGroupReply dataGroupReply) {
-        return new PartReply(
-                part,
-                settlings.stream().map(MessageSettler::outcome).toList(),
-                MessageReceiver.grants(part.queue(), part.shard(), leases, dataGroupReply.attachment()),
-                dataGroupReply.replayed(),
-                null);
+        var outcomes =
+                result.settlements().stream().map(MessageSettler::outcome).toList();
+        try {
+            var grants = ReceivedMessages.of(part.queue(), part.shard(), result.leases(), reply, memory);
+            return new PartReply(part, outcomes, grants, reply.replayed(), null, null);
+        } catch (UndeliverableException e) {
+            return new PartReply(part, outcomes, List.of(), reply.replayed(), e, null);
+        }
     }
 
     private static Outcome outcome(QueueResult.SettleOutcome settling) {

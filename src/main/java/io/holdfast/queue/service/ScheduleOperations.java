@@ -27,6 +27,7 @@ import io.holdfast.queue.catalog.QueueDefinition;
 import io.holdfast.web.CatalogQuotas;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.RequestMemory;
 import io.holdfast.web.Results;
 import io.holdfast.web.routing.DataGroupMutation;
 import java.time.Instant;
@@ -184,7 +185,10 @@ public final class ScheduleOperations {
     /** Nodes of earlier versions cannot decode the query, and no schedule exists while there is such a node. */
     private SchedulePage read(DataGroup group, ListSchedules query) {
         if (featureLevel.agreed() >= FeatureBound.SCHEDULES || group.isHere()) {
-            return group.ask(query);
+            var page = group.ask(query);
+            long bytes = page.rows().stream().mapToLong(ScheduleRow::heapBytes).sum();
+            RequestMemory.current().reserve(Envelope.RESPONSE_COPIES * bytes);
+            return page;
         }
         if (featureLevel.isPending()) {
             throw new NoLeaderException("this node has not confirmed the cluster's feature level; use another node");

@@ -92,7 +92,7 @@ final class CloudEvents {
 
     private static void note(Map.Entry<String, JsonNode> field, Map<String, String> attributes) {
         var value = field.getValue();
-        if (value.isContainer()) {
+        if (value.isContainer() || value.isPojo()) {
             throw ProblemException.badRequest(
                     "the attribute \"" + field.getKey() + "\" of a CloudEvent must be a string, a number or a boolean");
         }

@@ -14,7 +14,10 @@ import io.holdfast.web.routing.JsonInput;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
@@ -33,7 +36,7 @@ final class MessageParser {
             List<MessageRequest> messages) {}
 
     /** A {@link BatchRequest} whose messages are still unparsed, so that an invalid one does not reject the others. */
-    private record Batch(@Nullable List<JsonNode> messages) {}
+    private record Batch(@Nullable List<MessageTree> messages) {}
 
     private final JsonMapper mapper;
     private final JsonInput json;
@@ -72,7 +75,7 @@ final class MessageParser {
         }
         if (ContentTypes.is(type, CloudEvents.STRUCTURED)) {
             return CloudEvents.outgoingMessage(
-                    CloudEvents.structured(mutation.json(JsonNode.class), mapper), sendOptions);
+                    CloudEvents.structured(mutation.json(MessageTree.class).fields(), mapper), sendOptions);
         }
         if (CloudEvents.isBinary(request)) {
             var event = CloudEvents.binary(request, type, mutation.body());
@@ -89,45 +92,45 @@ final class MessageParser {
     List<ParsedMessage> many(DataGroupMutation mutation) {
         var type = String.valueOf(mutation.request().getContentType());
         mutation.addToFingerprint("content-type:" + type);
-        List<ParsedMessage> all;
         if (ContentTypes.is(type, CloudEvents.BATCH)) {
-            all = events(mutation.jsonParts(JsonNode.class));
-        } else if (ContentTypes.is(type, NDJSON)) {
-            all = lines(mutation.body());
-        } else {
-            all = messages(mutation.jsonParts(Batch.class));
+            return events(mutation.jsonParts(MessageTree[].class));
         }
-        if (all.isEmpty() || all.size() > QueueLimits.BATCH_MAX) {
-            throw ProblemException.badRequest(
-                    "a batch must have 1 to " + QueueLimits.BATCH_MAX + " messages, not " + all.size());
-        }
-        return all;
+        return ContentTypes.is(type, NDJSON) ? lines(mutation) : messages(mutation.jsonParts(Batch.class));
     }
 
-    private List<ParsedMessage> events(JsonNode events) {
-        if (!events.isArray()) {
-            throw ProblemException.badRequest("a batch of CloudEvents must be a JSON array");
+    private static void checkCount(long count) {
+        if (count == 0 || count > QueueLimits.BATCH_MAX) {
+            throw ProblemException.badRequest(
+                    "a batch must have 1 to " + QueueLimits.BATCH_MAX + " messages, not " + count);
         }
-        return events.valueStream()
+    }
+
+    private List<ParsedMessage> events(MessageTree[] events) {
+        checkCount(events.length);
+        return Arrays.stream(events)
                 .map(event -> ParsedMessage.of(() -> CloudEvents.outgoingMessage(
-                        CloudEvents.structured(json.convert(event, JsonNode.class), mapper), SendOptions.NONE)))
+                        CloudEvents.structured(json.convert(event.fields(), JsonNode.class), mapper),
+                        SendOptions.NONE)))
                 .toList();
     }
 
-    private List<ParsedMessage> lines(byte[] body) {
-        return JsonInput.text(body)
-                .lines()
-                .filter(line -> !line.isBlank())
-                .map(line ->
-                        ParsedMessage.of(() -> json.read(line.getBytes(StandardCharsets.UTF_8), MessageRequest.class)
+    private List<ParsedMessage> lines(DataGroupMutation mutation) {
+        var text = JsonInput.text(mutation.body());
+        Supplier<Stream<String>> lines = () -> text.lines().filter(line -> !line.isBlank());
+        checkCount(lines.get().count());
+        return lines.get()
+                .map(line -> ParsedMessage.of(
+                        () -> json.read(line.getBytes(StandardCharsets.UTF_8), MessageRequest.class, mutation.memory())
                                 .parse(mapper, clock)))
                 .toList();
     }
 
     private List<ParsedMessage> messages(Batch batch) {
-        return RequestInput.required("messages", batch.messages()).stream()
-                .map(message -> ParsedMessage.of(
-                        () -> json.convert(message, MessageRequest.class).parse(mapper, clock)))
+        var messages = RequestInput.required("messages", batch.messages());
+        checkCount(messages.size());
+        return messages.stream()
+                .map(message -> ParsedMessage.of(() ->
+                        json.convert(message.fields(), MessageRequest.class).parse(mapper, clock)))
                 .toList();
     }
 }

@@ -5,6 +5,7 @@ import io.holdfast.queue.service.Envelope;
 import io.holdfast.queue.service.OutgoingMessage;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.routing.OpaqueJson;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -14,13 +15,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A message of a batch. */
 @Schema(name = "MessageRequest")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record MessageRequest(
-        @Schema(description = "The body as a JSON value of any kind", implementation = Object.class) @Nullable
+        @Schema(description = "The body as a JSON value of any kind", implementation = Object.class)
+        @JsonDeserialize(using = OpaqueJson.class)
+        @Nullable
         JsonNode body,
 
         @Schema(description = "The body as text, instead of `body`") @Nullable

@@ -7,10 +7,12 @@ import io.holdfast.queue.QueueCommand.Reschedule;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueQuery.OfMessage;
 import io.holdfast.queue.QueueQuery.Peek;
+import io.holdfast.queue.QueueQueryResult;
 import io.holdfast.queue.QueueResult.Reason;
 import io.holdfast.queue.QueueResult.Refused;
 import io.holdfast.queue.Shard;
 import io.holdfast.queue.catalog.QueueDefinition;
+import io.holdfast.queue.service.Envelope;
 import io.holdfast.queue.service.MessageId;
 import io.holdfast.queue.service.QueueProblems;
 import io.holdfast.queue.service.ShardRouter;
@@ -21,6 +23,7 @@ import io.holdfast.web.Api;
 import io.holdfast.web.Page;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.RequestMemory;
 import io.holdfast.web.routing.DataGroupMutation;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -129,6 +132,7 @@ class PeekController {
             int left = look.limit() - views.size();
             var messages =
                     shardRouter.ask(queue, new Peek(shard, look.state(), look.group(), from, left, look.bodies()));
+            reserve(messages.messages());
             messages.messages().forEach(message -> views.add(answers.message(shard.number(), message)));
             if (messages.next() != 0) {
                 return new MessagePageView(views, Page.cursorAfter(new MessageId(shard.number(), messages.next())));
@@ -165,7 +169,16 @@ class PeekController {
         if (found.isEmpty()) {
             throw new ProblemException(QueueProblems.unknownMessage(message));
         }
+        reserve(found);
         return answers.message(message.shard(), found.getFirst());
+    }
+
+    private static void reserve(List<QueueQueryResult.MessageView> messages) {
+        long bytes = messages.stream()
+                .filter(message -> message.payload() != null)
+                .mapToLong(QueueQueryResult.MessageView::bytes)
+                .sum();
+        RequestMemory.current().reserve(Envelope.RESPONSE_COPIES * bytes);
     }
 
     @DeleteMapping("/{id}")

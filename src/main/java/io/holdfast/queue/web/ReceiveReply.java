@@ -8,7 +8,7 @@ import io.holdfast.queue.service.ReceivedMessage;
 import io.holdfast.queue.web.MessageResponses.ReceivedView;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.routing.DataGroupMutation;
-import java.io.ByteArrayOutputStream;
+import io.holdfast.web.routing.ResponseContent;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.List;
@@ -46,16 +46,18 @@ final class ReceiveReply {
     }
 
     void json(Object answer, List<ReceivedMessage> receivedMessages, DataGroupMutation mutation) throws IOException {
-        write(MediaType.APPLICATION_JSON_VALUE, mapper.writeValueAsBytes(answer), receivedMessages, mutation);
+        write(MediaType.APPLICATION_JSON_VALUE, ResponseContent.json(mapper, answer), receivedMessages, mutation);
     }
 
     void lines(List<ReceivedMessage> receivedMessages, DataGroupMutation mutation) throws IOException {
-        var lines = new ByteArrayOutputStream();
-        for (var view : views(receivedMessages, mutation)) {
-            lines.writeBytes(mapper.writeValueAsBytes(view));
-            lines.write('\n');
-        }
-        write(MessageParser.NDJSON, lines.toByteArray(), receivedMessages, mutation);
+        var views = views(receivedMessages, mutation);
+        var lines = ResponseContent.encodedBy(out -> {
+            for (var view : views) {
+                mapper.writeValue(out, view);
+                out.write('\n');
+            }
+        });
+        write(MessageParser.NDJSON, lines, receivedMessages, mutation);
     }
 
     /** Writes the unchanged body of a message, and everything else about it in headers. */
@@ -89,7 +91,7 @@ final class ReceiveReply {
         attributes.forEach(response::setHeader);
         write(
                 receivedMessage.envelope().contentType(),
-                receivedMessage.envelope().body(),
+                ResponseContent.of(receivedMessage.envelope().body()),
                 List.of(receivedMessage),
                 mutation);
     }
@@ -104,7 +106,10 @@ final class ReceiveReply {
     }
 
     private void write(
-            String contentType, byte[] body, List<ReceivedMessage> receivedMessages, DataGroupMutation mutation)
+            String contentType,
+            ResponseContent body,
+            List<ReceivedMessage> receivedMessages,
+            DataGroupMutation mutation)
             throws IOException {
         var response = mutation.response();
         try {
@@ -112,8 +117,7 @@ final class ReceiveReply {
                 throw new EOFException("the client has disconnected");
             }
             response.setContentType(contentType);
-            response.setContentLength(body.length);
-            response.getOutputStream().write(body);
+            body.writeTo(response);
             response.getOutputStream().flush();
         } catch (IOException e) {
             if (!mutation.isRepeatable() || ConsumerPreferences.of(mutation).requeue()) {

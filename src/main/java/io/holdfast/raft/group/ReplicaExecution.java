@@ -8,6 +8,7 @@ import io.holdfast.core.RemoteQuery;
 import io.holdfast.core.RemoteQueryResult;
 import io.holdfast.core.Request;
 import io.holdfast.core.Result;
+import io.holdfast.raft.peer.ResponseBacklog;
 import org.jspecify.annotations.Nullable;
 
 /** Executes requests and queries on the leader of a data group, for this node or another. */
@@ -46,6 +47,7 @@ public final class ReplicaExecution implements LeaderResponder.LeaderContext {
         }
         var pass = group.admit(admission.request(), note);
         var outcome = group.submit(admission.request(), admission.encoding().bytes(), pass);
+        ResponseBacklog.awaitRoom();
         var attachment = group.state().read(replica -> replica.attachment(request.command(), outcome.result()));
         return new DataGroupReply(
                 outcome.result(),
@@ -105,6 +107,7 @@ public final class ReplicaExecution implements LeaderResponder.LeaderContext {
     /** Answers from this node's replica once it is up to date (a linearizable read). */
     public RemoteQueryResult query(RemoteQuery<?> remoteQuery) {
         group.awaitFresh();
+        ResponseBacklog.awaitRoom();
         return answerLocal(remoteQuery);
     }
 

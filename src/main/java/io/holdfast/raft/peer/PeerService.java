@@ -60,12 +60,13 @@ public final class PeerService {
     private StreamObserver<List<PeerFrame>> converse(StreamObserver<List<PeerFrame>> answers) {
         var stream = (ServerCallStreamObserver<List<PeerFrame>>) answers;
         var sender = new FrameSender(stream);
+        var backlog = new ResponseBacklog();
         stream.setOnReadyHandler(sender::flush);
         stream.setOnCancelHandler(sender::close);
         return new StreamObserver<>() {
             @Override
             public void onNext(List<PeerFrame> requests) {
-                requests.forEach(request -> take(request, sender));
+                requests.forEach(request -> take(request, sender, backlog));
             }
 
             @Override
@@ -81,17 +82,21 @@ public final class PeerService {
         };
     }
 
-    private void take(PeerFrame frame, FrameSender sender) {
+    private void take(PeerFrame frame, FrameSender sender, ResponseBacklog backlog) {
         var request = read(frame);
         Runnable answering = () -> {
             var answer = new PeerFrame(frame.call(), 0, request == null ? NONE : answer(request, frame.cluster()));
+            backlog.queued(answer.size());
             // Always sent, because this node cannot know whether the requester is still waiting.
-            sender.send(() -> answer);
+            sender.send(() -> {
+                backlog.sent(answer.size());
+                return answer;
+            });
         };
         if (isAnsweredAtOnce(request)) {
             answering.run();
         } else {
-            threads.execute(answering);
+            threads.execute(() -> backlog.run(answering));
         }
     }
 

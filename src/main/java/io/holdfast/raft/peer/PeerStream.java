@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -29,6 +30,10 @@ final class PeerStream implements ClientResponseObserver<List<PeerFrame>, List<P
     /** After a failed attempt to connect, requests fail at once for this long. */
     static final long RECONNECT_MILLIS = 20;
 
+    private static final int SMALL_FRAME_BYTES_MAX = 16 * 1_024;
+    private static final int UNCONSUMED_BYTES_MAX = 4 << 20;
+
+    private final Semaphore unconsumed = new Semaphore(UNCONSUMED_BYTES_MAX);
     private final Function<byte[], PeerResponse> reader;
     private final LongSupplier cluster;
     private final Runnable onBreak;
@@ -169,10 +174,25 @@ final class PeerStream implements ClientResponseObserver<List<PeerFrame>, List<P
         hasAnswered = true;
         for (var frame : answers) {
             var request = asked.remove(frame.call());
-            if (request != null) {
+            if (request != null && frame.size() <= SMALL_FRAME_BYTES_MAX) {
                 answer(request, frame.bytes());
+            } else if (request != null) {
+                answerAtConsumersPace(request, frame);
             }
         }
+    }
+
+    /**
+     * Hands a large response to the scheduler on which the requests run, and stops reading while that is behind. This
+     * thread could otherwise fill the heap with responses before their requests have reserved memory for them.
+     */
+    private void answerAtConsumersPace(PendingRequest request, PeerFrame frame) {
+        int bytes = Math.min(frame.size(), UNCONSUMED_BYTES_MAX);
+        unconsumed.acquireUninterruptibly(bytes);
+        Thread.ofVirtual().name("peer-response").start(() -> {
+            answer(request, frame.bytes());
+            unconsumed.release(bytes);
+        });
     }
 
     private void answer(PendingRequest request, byte[] bytes) {

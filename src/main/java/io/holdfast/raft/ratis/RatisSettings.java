@@ -24,6 +24,9 @@ public final class RatisSettings {
     /** Closed segments of the log that a group keeps in memory besides the open one, in case a follower needs them. */
     private static final int SEGMENTS_CACHED = 2;
 
+    /** A group cannot evict its open segment and the one before it, so a small heap needs small segments. */
+    private static final int SEGMENTS_PER_HEAP = 64;
+
     /** How long a leader that stepped down for lack of answers waits at least before its next candidacy. */
     private static final long STEP_DOWN_WAIT_MILLIS = 1_000;
 
@@ -45,7 +48,7 @@ public final class RatisSettings {
         RaftServerConfigKeys.setStorageDir(settings, List.of(place.storage().toFile()));
         RaftConfigKeys.Rpc.setType(settings, new SocketTransport());
         timing(settings, tuning.electionTimeout(Duration.ZERO), place.isAlone());
-        log(settings, place.segmentBytes(), place.heapBytes());
+        log(settings, Math.min(place.segmentBytes(), place.heapBytes() / SEGMENTS_PER_HEAP), place.heapBytes());
         snapshots(settings);
         requireDurability(settings);
         return settings;

@@ -7,6 +7,7 @@ import io.holdfast.web.DefinitionKind.Stored;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.RequestMemory;
 import io.holdfast.web.ScheduleSection;
 import io.holdfast.web.SettingsJson;
 import io.holdfast.web.admin.DefinitionsPlan.Action;
@@ -31,6 +32,9 @@ import tools.jackson.databind.json.JsonMapper;
 final class DefinitionsCatalog {
 
     private static final int PAGE_ROWS = 500;
+
+    /** The heap for the settings of one resource, as they are stored, exported and compared. */
+    private static final int DEFINITION_BYTES = 2 * 1_024;
 
     private final DefinitionKind<?> queues;
     private final DefinitionKind<?> caches;
@@ -142,6 +146,7 @@ final class DefinitionsCatalog {
             }
         });
         var stored = stored(kind, "");
+        RequestMemory.current().reserve((long) DEFINITION_BYTES * wanted.size());
         var dryRun = kind.dryRun();
         var changes = new ArrayList<Change>();
         wanted.forEach((name, requested) -> {
@@ -201,6 +206,7 @@ final class DefinitionsCatalog {
         List<Stored<S>> page = List.of();
         do {
             page = kind.list(prefix, page.isEmpty() ? null : page.getLast().name(), PAGE_ROWS);
+            RequestMemory.current().reserve((long) DEFINITION_BYTES * page.size());
             page.forEach(stored -> all.put(stored.name(), stored));
         } while (page.size() == PAGE_ROWS);
         return all;

@@ -1,6 +1,7 @@
 package io.holdfast.web.admin;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.holdfast.web.routing.JsonInput;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -19,4 +20,5 @@ record DefinitionsFile(
         Map<String, Object> semaphores,
 
         @Schema(description = "The settings of each schedule, by the name of its queue and then by its own") @Nullable
-        Map<String, Map<String, Object>> schedules) {}
+        Map<String, Map<String, Object>> schedules)
+        implements JsonInput.Document {}

@@ -3,6 +3,7 @@ package io.holdfast.web.openapi;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import io.holdfast.web.RequestMemory;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -23,6 +24,10 @@ import org.springframework.web.servlet.HandlerInterceptor;
 record PackagedDocument(Environment environment) implements HandlerInterceptor {
 
     private static final ClassPathResource DOCUMENT = new ClassPathResource("openapi.json");
+
+    /** The copies that are retained while a slow client reads the document, with a prefix and compressed. */
+    private static final int DOCUMENT_COPIES = 2;
+
     private static final String PACKAGED_SETTINGS = "class path resource [application.yaml]";
 
     /** The settings that do not affect the content. They have no separators, which an environment variable may lack. */
@@ -33,6 +38,9 @@ record PackagedDocument(Environment environment) implements HandlerInterceptor {
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler)
             throws IOException {
         boolean isDocument = handler instanceof HandlerMethod method && method.getBean() instanceof OpenApiResource;
+        if (isDocument) {
+            RequestMemory.of(request).reserve(DOCUMENT_COPIES * DOCUMENT.contentLength());
+        }
         if (!isDocument || isCustomized()) {
             return true;
         }

@@ -11,6 +11,7 @@ import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
 import io.holdfast.web.RandomIds;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.RequestMemory;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -26,6 +27,10 @@ public final class BufferedRequestReader {
     private static final Pattern CONDITION = Pattern.compile("\\s*lock=(.*);\\s*token=([^;]*?)\\s*");
 
     private static final int PIECE_BYTES = 16 * 1_024;
+
+    /** A body is in memory as it was received, in the command that is made of it, and in the entry for the log. */
+    private static final int COPIES = 3;
+
     private static final String LOCK_BATCH_PATH = Api.V1 + "/locks/batch";
 
     /** Fits a full batch whose names and texts have the maximum length and are escaped. */
@@ -43,11 +48,10 @@ public final class BufferedRequestReader {
 
     /**
      * @param path decoded, as the controllers see it
-     * @param share reserves memory for the body
      * @throws ProblemException if the body is too large, exceeds the memory that is free now, or has a content coding or range;
      *     or if the key is not valid
      */
-    public BufferedRequest read(HttpServletRequest request, String path, LoadLimit.Share share) throws IOException {
+    public BufferedRequest read(HttpServletRequest request, String path) throws IOException {
         checkForm(request);
         var given = request.getHeader(Api.IDEMPOTENCY_KEY);
         var principal = Caller.of(request).principal();
@@ -57,11 +61,7 @@ public final class BufferedRequestReader {
         for (var collection : anyNodeCollections) {
             if (collection.covers(path)) {
                 return new BufferedRequest(
-                        request,
-                        verified(request, body(request, collection.bodyMax(path, bodyMax), share)),
-                        key,
-                        guard,
-                        true);
+                        request, verified(request, body(request, collection.bodyMax(path, bodyMax))), key, guard, true);
             }
         }
         int limit = switch (path) {
@@ -69,7 +69,7 @@ public final class BufferedRequestReader {
             case LOCK_BATCH_PATH -> Math.max(bodyMax, LOCK_BATCH_BYTES_MAX);
             default -> bodyMax;
         };
-        return new BufferedRequest(request, verified(request, body(request, limit, share)), key, guard);
+        return new BufferedRequest(request, verified(request, body(request, limit)), key, guard);
     }
 
     /** Rejects content codings and ranges: they are not stored with the body, so readers would misinterpret it. */
@@ -109,7 +109,7 @@ public final class BufferedRequestReader {
         return RequestInput.name(lock -> new Guard(lock, token), HeaderText.name(Api.IF_FENCE, condition.group(1)));
     }
 
-    private static byte[] body(HttpServletRequest request, int bodyMax, LoadLimit.Share share) throws IOException {
+    private static byte[] body(HttpServletRequest request, int bodyMax) throws IOException {
         long announced = request.getContentLengthLong();
         if (announced > bodyMax) {
             throw tooLarge(bodyMax);
@@ -117,27 +117,25 @@ public final class BufferedRequestReader {
         if (announced == 0) {
             return new byte[0];
         }
-        byte[] body = read(request.getInputStream(), announced > 0 ? (int) announced : bodyMax + 1, announced, share);
+        byte[] body = read(
+                request.getInputStream(), announced > 0 ? (int) announced : bodyMax + 1, RequestMemory.of(request));
         if (body.length > bodyMax) {
             throw tooLarge(bodyMax);
         }
         return body;
     }
 
-    /**
-     * Reserves memory as the bytes arrive, so that a declared but unsent body cannot starve other requests. A body of
-     * unknown length counts as large from its second piece on.
-     */
-    private static byte[] read(InputStream from, int most, long announced, LoadLimit.Share share) throws IOException {
+    /** Reserves memory as the bytes arrive, so that a declared but unsent body cannot starve other requests. */
+    private static byte[] read(InputStream from, int most, RequestMemory memory) throws IOException {
         if (most <= PIECE_BYTES) {
-            share.take(most, false);
+            memory.reserve((long) COPIES * most);
             return from.readNBytes(most);
         }
         var body = new ByteArrayOutputStream();
         int missing;
         do {
             int wanted = Math.min(PIECE_BYTES, most - body.size());
-            share.take(wanted, announced > 0 || body.size() > 0);
+            memory.reserve((long) COPIES * wanted);
             var piece = from.readNBytes(wanted);
             body.write(piece);
             missing = wanted - piece.length;

@@ -9,6 +9,7 @@ import io.holdfast.core.Request;
 import io.holdfast.web.Api;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RandomIds;
+import io.holdfast.web.RequestMemory;
 import io.holdfast.web.Sha256;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -57,6 +58,11 @@ public final class DataGroupMutation extends Mutation {
 
     public HttpServletRequest request() {
         return bufferedRequest;
+    }
+
+    /** The memory of the request, for use on any thread. */
+    public RequestMemory memory() {
+        return RequestMemory.of(bufferedRequest);
     }
 
     /** The wall clock with which the instants in the request are compared. */

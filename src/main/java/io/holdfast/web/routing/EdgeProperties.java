@@ -49,8 +49,8 @@ public record EdgeProperties(
      * Limits of requests.
      *
      * @param bodyMax the largest body of a JSON request
-     * @param requestsMax how many requests may be in flight, waits and streams included; more are rejected with 429. 0 allows
-     *     one for each 64 KB of heap
+     * @param requestsMax how many requests may be in flight, waits and streams included; more are rejected with 429. With 0,
+     *     only their memory limits them
      */
     public record Http(
             @DefaultValue("64KB") DataSize bodyMax,

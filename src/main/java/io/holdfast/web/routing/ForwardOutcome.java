@@ -19,7 +19,7 @@ sealed interface ForwardOutcome {
      */
     record Unanswered(boolean uncertain, String why) implements ForwardOutcome {}
 
-    /** Too many forwarded requests are in flight; nothing was sent. */
+    /** Too many forwarded requests are in flight, or they take too much memory; nothing was changed. */
     record Full() implements ForwardOutcome {}
 
     /** The client closed its connection while it waited. */

@@ -18,6 +18,9 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse.BodySubscriber;
+import java.net.http.HttpResponse.BodySubscribers;
+import java.net.http.HttpResponse.ResponseInfo;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -53,6 +56,9 @@ public final class Forwarder implements AutoCloseable {
     private static final Duration PAUSE_FIRST = Duration.ofMillis(50);
 
     private static final Duration PAUSE_MAX = Duration.ofMillis(400);
+
+    /** The heap for a connection to the leader and an exchange on it. */
+    private static final long EXCHANGE_BYTES = 40L << 10;
 
     /** How often to check whether the client is still connected. */
     private static final long PROBE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -147,10 +153,32 @@ public final class Forwarder implements AutoCloseable {
             return new ForwardOutcome.Full();
         }
         try {
+            if (!reserve(bufferedRequest, EXCHANGE_BYTES)) {
+                return new ForwardOutcome.Full();
+            }
             return forward(bufferedRequest, maxWait, leader, uncertain);
         } finally {
             permits.onComplete();
         }
+    }
+
+    private static boolean reserve(BufferedRequest bufferedRequest, long bytes) {
+        try {
+            RequestMemory.of(bufferedRequest).reserve(bytes);
+            return true;
+        } catch (ProblemException _) {
+            return false;
+        }
+    }
+
+    /** Buffers the response, unless it is that of a read and there is no memory for it; its body is then null. */
+    private static BodySubscriber<byte[]> buffer(BufferedRequest bufferedRequest, ResponseInfo response) {
+        long length =
+                response.headers().firstValueAsLong(HttpHeaders.CONTENT_LENGTH).orElse(0);
+        // The client collects the pieces of a body, and then copies them.
+        return !bufferedRequest.getMethod().equals("GET") || reserve(bufferedRequest, 2 * length)
+                ? BodySubscribers.ofByteArray()
+                : BodySubscribers.replacing(null);
     }
 
     private ForwardOutcome forward(
@@ -166,7 +194,9 @@ public final class Forwarder implements AutoCloseable {
             }
             switch (attempt(bufferedRequest, maxWait, leader)) {
                 case Attempt.Answered(var response) -> {
-                    return new ForwardOutcome.Answered(leader, response);
+                    return response.body() == null
+                            ? new ForwardOutcome.Full()
+                            : new ForwardOutcome.Answered(leader, response);
                 }
                 case Attempt.Abandoned _ -> {
                     return mustEnd(bufferedRequest)
@@ -228,7 +258,7 @@ public final class Forwarder implements AutoCloseable {
             if (breaker != null) {
                 breaker.onSuccess(System.nanoTime() - start, TimeUnit.NANOSECONDS);
             }
-            return judge(leader, response);
+            return response.body() == null ? new Attempt.Answered(response) : judge(leader, response);
         } catch (CancellationException _) {
             release(breaker);
             return new Attempt.Failed(true, true, leader.node() + " lost leadership");
@@ -290,7 +320,7 @@ public final class Forwarder implements AutoCloseable {
         renewAddress(leader);
         var exchange = client.sendAsync(
                 ForwardedMessage.request(bufferedRequest, leader.forward(), node, forwardSignature),
-                BodyHandlers.ofByteArray());
+                response -> buffer(bufferedRequest, response));
         watch.cancelUnlessLeads(leader, exchange);
         // The long-poll timeout, plus the commit timeout, plus a margin for the network.
         var limit = maxWait.plus(properties.requestTimeout()).plus(properties.leaderWait());

@@ -4,6 +4,9 @@ import io.holdfast.concurrent.Saturation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.apache.coyote.Processor;
 import org.apache.coyote.UpgradeProtocol;
@@ -11,6 +14,7 @@ import org.apache.coyote.http11.Http11NioProtocol;
 import org.apache.coyote.http11.Http11Processor;
 import org.apache.coyote.http2.Http2Protocol;
 import org.apache.tomcat.util.net.AbstractEndpoint.Handler.SocketState;
+import org.apache.tomcat.util.net.ApplicationBufferHandler;
 import org.apache.tomcat.util.net.SocketEvent;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 
@@ -40,7 +44,19 @@ public final class HttpProtocol extends Http11NioProtocol {
      */
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
 
+    /**
+     * An eighth of Tomcat's default, for the buffers whose size does not affect the number of system calls. They take a
+     * large part of the memory of a waiting request.
+     */
+    private static final int BUFFER_BYTES = 1_024;
+
     private final BooleanSupplier isSaturated;
+    private final AtomicInteger serving = new AtomicInteger();
+
+    /** The connections that occupy a processor while they wait for the rest of their headers. */
+    private final Set<SocketWrapperBase<?>> incomplete = ConcurrentHashMap.newKeySet();
+
+    private volatile BooleanSupplier isShedding = () -> false;
 
     public HttpProtocol() {
         this(Saturation::isSaturated);
@@ -49,6 +65,25 @@ public final class HttpProtocol extends Http11NioProtocol {
     HttpProtocol(BooleanSupplier isSaturated) {
         super(new HttpEndpoint());
         this.isSaturated = isSaturated;
+        getEndpoint().getSocketProperties().setAppReadBufSize(BUFFER_BYTES);
+        setMaxTrailerSize(BUFFER_BYTES);
+    }
+
+    /** Charges the memory of the open connections to the limit, which then decides whether another is accepted. */
+    public void chargeConnectionsTo(LoadLimit loadLimit) {
+        var endpoint = (HttpEndpoint) getEndpoint();
+        endpoint.acceptOnlyIf(() -> {
+            incomplete.removeIf(SocketWrapperBase::isClosed);
+            return loadLimit.acceptsConnections();
+        });
+        loadLimit.countConnections(endpoint::connectionBytes, () -> serving.get() + incomplete.size());
+        isShedding = loadLimit::shedsConnections;
+    }
+
+    /** The size of the servlet's output buffer. */
+    @Override
+    public int getDesiredBufferSize() {
+        return BUFFER_BYTES;
     }
 
     @Override
@@ -80,11 +115,31 @@ public final class HttpProtocol extends Http11NioProtocol {
         @Override
         public SocketState service(SocketWrapperBase<?> connection) throws IOException {
             DisconnectDetection.note(request, connection);
-            var state = super.service(connection);
-            for (int turn = 0; turn < TURNS_MAX && state == SocketState.OPEN && hasInputAfterTurn(connection); turn++) {
-                state = super.service(connection);
+            incomplete.remove(connection);
+            var state = serveAll(connection);
+            if (state != SocketState.LONG) {
+                // An idle connection would otherwise retain all buffers of its last request.
+                connection.setAppReadBufHandler(ApplicationBufferHandler.EMPTY);
+            } else if (!isAsync()) {
+                incomplete.add(connection);
+                return isShedding.getAsBoolean() ? SocketState.CLOSED : state;
             }
             return state;
+        }
+
+        private SocketState serveAll(SocketWrapperBase<?> connection) throws IOException {
+            serving.incrementAndGet();
+            try {
+                var state = super.service(connection);
+                for (int turn = 0;
+                        turn < TURNS_MAX && state == SocketState.OPEN && hasInputAfterTurn(connection);
+                        turn++) {
+                    state = super.service(connection);
+                }
+                return state;
+            } finally {
+                serving.decrementAndGet();
+            }
         }
 
         /** Tomcat logs a failed TLS handshake as a request, and the node causes one whenever it probes its port. */

@@ -3,6 +3,7 @@ package io.holdfast.web.routing;
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.web.ProblemException;
+import io.holdfast.web.RequestMemory;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -12,14 +13,17 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectReader;
-import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.util.RawValue;
 
 /** Parses and validates JSON request bodies, the same way for all operations. */
 public final class JsonInput {
 
     /** A request body whose items are checked one by one, so that an invalid one does not fail the others. */
     public interface Itemized {}
+
+    /** A request body whose number of fields and elements only its size limits, like that of a {@link JsonNode}. */
+    public interface Document {}
 
     private static final byte[] EMPTY = "{}".getBytes(StandardCharsets.US_ASCII);
 
@@ -28,6 +32,12 @@ public final class JsonInput {
 
     private static final int LITTLE_ENDIAN = 0xfffe;
     private static final String BYTE_ORDER_MARK = "\ufeff";
+
+    /** Well above the tokens of the largest batch, apart from its values. */
+    private static final int TOKENS_MAX = 100_000;
+
+    /** A body is in memory as parsed strings, as their bytes, and in its canonical form. */
+    private static final int COPIES = 3;
 
     private final JsonMapper mapper;
 
@@ -84,7 +94,9 @@ public final class JsonInput {
      */
     <T> T readParts(BufferedRequest bufferedRequest, ObjectReader reader) {
         CrossSiteCheck.requireJson(bufferedRequest);
-        T value = read(bufferedRequest.body(), reader);
+        var memory = RequestMemory.of(bufferedRequest);
+        memory.reserve((long) COPIES * bufferedRequest.body().length);
+        T value = read(bufferedRequest.body(), reader, memory);
         fingerprintCanonicalForm(bufferedRequest);
         return value;
     }
@@ -102,17 +114,23 @@ public final class JsonInput {
         bufferedRequest.fingerprintBy(() -> canonical(bufferedRequest.body()), nodes.agreed() >= FeatureBound.NAMES);
     }
 
-    public <T> T read(byte[] json, Class<T> type) {
+    public <T> T read(byte[] json, Class<T> type, RequestMemory memory) {
+        memory.reserve((long) COPIES * json.length);
         checkText(json);
-        return read(json, mapper.readerFor(type));
+        return read(json, mapper.readerFor(type), memory);
     }
 
-    private static <T> T read(byte[] json, ObjectReader reader) {
-        try {
-            var value = reader.<@Nullable T>readValue(isBlank(json) ? EMPTY : json);
+    private static <T> T read(byte[] json, ObjectReader reader, RequestMemory memory) {
+        var type = reader.getValueType();
+        boolean isDocument = type.isTypeOrSubTypeOf(Document.class) || type.hasRawClass(JsonNode.class);
+        int tokensMax = isDocument ? Integer.MAX_VALUE : TOKENS_MAX;
+        try (var parser = new MeteredParser(reader.createParser(isBlank(json) ? EMPTY : json), memory, tokensMax)) {
+            var value = reader.<@Nullable T>readValue(parser);
             return value == null ? reader.readValue(EMPTY) : value;
         } catch (JacksonException e) {
-            throw ProblemException.badRequest(JsonErrorText.explain(e, json));
+            throw e.getCause() instanceof ProblemException refusal
+                    ? refusal
+                    : ProblemException.badRequest(JsonErrorText.explain(e, json));
         }
     }
 
@@ -146,10 +164,9 @@ public final class JsonInput {
         if (isBlank(json)) {
             return EMPTY;
         }
-        var tree = mapper.readTree(json);
-        return tree.isNull()
-                ? EMPTY
-                : mapper.writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED).writeValueAsBytes(tree);
+        try (var parser = mapper.createParser(json)) {
+            return parser.nextToken() == JsonToken.VALUE_NULL ? EMPTY : CanonicalJson.of(parser);
+        }
     }
 
     /** Rejects unpaired surrogates in one part of a JSON document. */
@@ -176,8 +193,12 @@ public final class JsonInput {
      */
     private static void checkText(JsonParser parser) {
         for (var token = parser.nextToken(); token != null; token = parser.nextToken()) {
-            boolean isText = token == JsonToken.PROPERTY_NAME || token == JsonToken.VALUE_STRING;
-            if (isText && !isWhole(parser.getString())) {
+            var text = switch (token) {
+                case PROPERTY_NAME, VALUE_STRING -> parser.getString();
+                case VALUE_EMBEDDED_OBJECT -> String.valueOf(((RawValue) parser.getEmbeddedObject()).rawValue());
+                default -> "";
+            };
+            if (!isWhole(text)) {
                 throw ProblemException.badRequest(
                         JsonErrorText.field(parser.streamReadContext().pathAsPointer())
                                 + " has half a surrogate pair, which is not a valid character: "

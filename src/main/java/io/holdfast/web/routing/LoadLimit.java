@@ -4,139 +4,242 @@ import io.holdfast.core.Limit;
 import io.holdfast.core.UsageReport;
 import io.holdfast.core.UsageSource;
 import io.holdfast.web.CapacityProblems;
+import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
+import io.holdfast.web.ProblemType;
+import io.holdfast.web.RequestMemory;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 
 /**
- * Load shedding: limits how many requests a node handles at a time, waits and streams included, and how many bytes their bodies
- * take, so that overload is answered with 429 and does not exhaust the heap.
+ * Load shedding: charges connections, requests and their content to a budget of heap, so that overload is answered with
+ * 429 and does not end the node.
+ *
+ * <p>Subscriptions and large content cannot use the last part of the budget, the reserve, so that locks can still be
+ * acquired. Acquisitions that wait can take half of it. Requests that do not wait can always use that much memory, however many others wait, so that keepalives,
+ * releases and sends are still served.
  */
 public final class LoadLimit implements UsageSource {
 
-    /** Memory for a request besides its body: buffers of the connection, the stack of the thread, and objects made from them. */
-    private static final int BYTES_PER_REQUEST = 64 * 1_024;
+    /** Fits the largest batch, and 50 small requests beside it. */
+    static final long RESERVE_BYTES_MIN = 24L << 20;
 
-    private static final int REQUESTS_MIN = 256;
-
-    /** The fraction of the heap for bodies, 1/8: a body is in memory two or three times, as received and as encoded again. */
-    private static final int PART_FOR_BODIES = 8;
-
-    /**
-     * The fraction of the requests, 1/10, that subscriptions cannot take, so that locks can still be acquired. Acquisitions
-     * that may wait can take half of it, so that keepalives and releases are still served. Large bodies cannot take
-     * the same fraction of the bytes.
-     */
+    /** The reserve is a tenth of the budget, and of the configured number of requests. */
     private static final int PART_RESERVED = 10;
 
+    /** The part of the reserve that large content can never take. */
+    private static final long SMALL_ONLY_BYTES = 4L << 20;
+
+    /** Connections can exceed the budget, so that rejections and health probes are served. Beyond this, they are shed. */
+    private static final long SHEDDING_EXCESS_BYTES = 8L << 20;
+
+    /** Content counts as large beyond this size. */
+    private static final long SMALL_BYTES_MAX = 128L << 10;
+
+    /** Tomcat's buffers for a request, the stack of its thread, and its objects. */
+    private static final long REQUEST_BYTES = 78L << 10;
+
+    /** Tomcat has two buffers of the size of the flow control window for the body of a request over HTTP/2. */
+    private static final long HTTP2_BODY_BYTES = 128L << 10;
+
+    private final LongSupplier budget;
     private final int requestsMax;
     private final int subscriptionsMax;
     private final int acquisitionsMax;
-    private final long bodyBytesMax;
-    private final long largeBodyBytesMax;
     private final AtomicInteger requests = new AtomicInteger();
-    private final AtomicLong bodyBytes = new AtomicLong();
 
-    public LoadLimit(int requestsMax, long bodyBytesMax) {
-        this.requestsMax = requestsMax;
-        this.subscriptionsMax = Math.max(1, requestsMax - Math.ceilDiv(requestsMax, PART_RESERVED));
-        this.acquisitionsMax = subscriptionsMax + (requestsMax - subscriptionsMax) / 2;
-        this.bodyBytesMax = bodyBytesMax;
-        this.largeBodyBytesMax = bodyBytesMax - bodyBytesMax / PART_RESERVED;
+    /** The memory of the requests that do not wait, and all content. */
+    private final AtomicLong activeBytes = new AtomicLong();
+
+    private final AtomicLong waitingBytes = new AtomicLong();
+    private final AtomicLong contentBytes = new AtomicLong();
+    private volatile LongSupplier connectionBytes = () -> 0;
+
+    /** @param requestsMax a limit of the number of requests; 0 if only memory limits them */
+    public LoadLimit(LongSupplier budget, int requestsMax) {
+        this.budget = budget;
+        this.requestsMax = requestsMax == 0 ? Integer.MAX_VALUE : requestsMax;
+        this.subscriptionsMax = Math.max(1, this.requestsMax - Math.ceilDiv(this.requestsMax, PART_RESERVED));
+        this.acquisitionsMax = subscriptionsMax + (this.requestsMax - subscriptionsMax) / 2;
     }
 
     /**
-     * The limits for a heap of this size.
+     * Sets the sources of the memory that connections take.
      *
-     * @param requestsMax 0 derives the limit from the heap
+     * @param bytes the memory of the open connections, apart from their requests
+     * @param busy how many have a request in progress, even if its headers are incomplete or it has been rejected
      */
-    public static LoadLimit of(long heapBytes, int requestsMax) {
-        int most = Math.clamp(heapBytes / BYTES_PER_REQUEST, REQUESTS_MIN, Integer.MAX_VALUE);
-        return new LoadLimit(requestsMax == 0 ? most : requestsMax, heapBytes / PART_FOR_BODIES);
+    void countConnections(LongSupplier bytes, IntSupplier busy) {
+        connectionBytes = () -> bytes.getAsLong() + REQUEST_BYTES * Math.max(0, busy.getAsInt() - requests.get());
     }
 
-    /** Admits another request, if there is room. After {@code true}, call {@link #leave} when the request is done. */
-    public boolean enter() {
-        if (requests.incrementAndGet() <= requestsMax) {
-            return true;
-        }
-        requests.decrementAndGet();
-        return false;
+    private long idleBytes() {
+        return waitingBytes.get() + connectionBytes.getAsLong();
+    }
+
+    /** The part of the budget that is unused; negative if it is exceeded. */
+    private long freeBytes() {
+        return budget.getAsLong() - idleBytes() - activeBytes.get();
+    }
+
+    private static long reserveOf(long budgetBytes) {
+        return Math.max(RESERVE_BYTES_MIN, budgetBytes / PART_RESERVED);
+    }
+
+    private long activeBytesMax(boolean isLarge) {
+        long all = budget.getAsLong();
+        long reserve = reserveOf(all);
+        return isLarge
+                ? Math.max(reserve - SMALL_ONLY_BYTES, all - reserve - idleBytes())
+                : Math.max(reserve, all - idleBytes());
+    }
+
+    /** The memory that is left for further requests of this kind to wait; negative if they exceed their part. */
+    private long roomToWait(PollTimeout.Hold hold) {
+        return freeBytes() - reserveOf(budget.getAsLong()) / (hold == PollTimeout.Hold.SUBSCRIPTION ? 1 : 2);
+    }
+
+    /** Whether connections should be closed after their response, to make room for others. */
+    public boolean shedsConnections() {
+        return freeBytes() < -SHEDDING_EXCESS_BYTES;
+    }
+
+    /** Whether there is room for another connection. */
+    boolean acceptsConnections() {
+        return freeBytes() > -RESERVE_BYTES_MIN;
     }
 
     /**
-     * Checks a request that has {@linkplain #enter entered}; a mutation must be a {@link BufferedRequest}.
+     * Admits a request, and makes the admission its {@link RequestMemory}. Close that when the request is done.
      *
-     * @throws ProblemException if it asks to wait, and only the reserved part of the limit is left
+     * @throws ProblemException if there is no room for it
+     */
+    public Admission admit(HttpServletRequest request) {
+        boolean hasHttp2Body =
+                request.getProtocol().equals("HTTP/2.0") && !request.getMethod().equals("GET");
+        var admission = new Admission(REQUEST_BYTES + (hasHttp2Body ? HTTP2_BODY_BYTES : 0));
+        int count = requests.incrementAndGet();
+        if (activeBytes.addAndGet(admission.fixedBytes) > activeBytesMax(false) || count > requestsMax) {
+            admission.close();
+            throw overloaded("this node has reached its limit of concurrent requests");
+        }
+        request.setAttribute(RequestMemory.ATTRIBUTE, admission);
+        return admission;
+    }
+
+    /**
+     * Checks a request that has been {@linkplain #admit admitted}; a mutation must be a {@link BufferedRequest}.
+     *
+     * @throws ProblemException if it asks to wait, and there is no room for that
      */
     void checkWait(HttpServletRequest request) {
-        int used = requests.get();
-        if (used > subscriptionsMax && used > maxFor(PollTimeout.holdOf(request))) {
-            throw new ProblemException(CapacityProblems.overloaded(
-                    "this node has reached its limit of waiting requests; try again shortly, or at another node"));
+        var hold = PollTimeout.holdOf(request);
+        if (hold == PollTimeout.Hold.NONE) {
+            return;
+        }
+        int countMax = hold == PollTimeout.Hold.SUBSCRIPTION ? subscriptionsMax : acquisitionsMax;
+        if (requests.get() > countMax || roomToWait(hold) < 0) {
+            throw overloaded("this node has reached its limit of waiting requests");
+        }
+        if (RequestMemory.of(request) instanceof Admission admission) {
+            admission.beginWait();
         }
     }
 
-    private int maxFor(PollTimeout.Hold hold) {
-        return switch (hold) {
-            case NONE -> Integer.MAX_VALUE;
-            case ACQUISITION -> acquisitionsMax;
-            case SUBSCRIPTION -> subscriptionsMax;
-        };
-    }
-
-    public void leave() {
-        requests.decrementAndGet();
+    private static ProblemException overloaded(String cause) {
+        return new ProblemException(CapacityProblems.overloaded(cause + "; try again shortly, or at another node"));
     }
 
     public int requests() {
         return requests.get();
     }
 
-    public long bodyBytes() {
-        return bodyBytes.get();
+    /** The memory that requests have reserved for their content. */
+    public long contentBytes() {
+        return contentBytes.get();
     }
 
+    /** Reports each limit as reached once it rejects subscriptions or large content. */
     @Override
     public void reportUsage(UsageReport report) {
         int used = requests();
-        // From that number on, subscriptions are rejected, so the limit is reached for them.
-        report.add(Limit.REQUESTS, used, used >= subscriptionsMax ? used : requestsMax);
-        long bytes = bodyBytes();
-        report.add(Limit.REQUEST_BODIES, bytes, Math.max(bytes, largeBodyBytesMax));
+        long room = roomToWait(PollTimeout.Hold.SUBSCRIPTION) / REQUEST_BYTES;
+        boolean isReached = room <= 0 || used >= subscriptionsMax;
+        report.add(Limit.REQUESTS, used, isReached ? Math.max(1, used) : Math.min(requestsMax, used + room));
+        long content = contentBytes();
+        report.add(Limit.REQUEST_BODIES, content, content + Math.max(1, activeBytesMax(true) - activeBytes.get()));
     }
 
-    /** The rejection of a request that exceeds a limit. */
-    public static ProblemException full() {
-        return new ProblemException(CapacityProblems.overloaded(
-                "this node has reached its limit of concurrent requests; try again shortly"));
-    }
+    /** The memory that is charged for one request, until this is closed. */
+    public final class Admission implements RequestMemory, AutoCloseable {
 
-    public Share share() {
-        return new Share();
-    }
+        private long fixedBytes;
+        private long waiting;
+        private long content;
+        private boolean closed;
 
-    /** The memory that one request has reserved for its body, until this is closed. Not thread-safe. */
-    public final class Share implements AutoCloseable {
+        private Admission(long fixedBytes) {
+            this.fixedBytes = fixedBytes;
+        }
 
-        private long taken;
-
-        private Share() {}
-
-        /** @throws ProblemException if the additional bytes would exceed the limit for a body of this kind */
-        public void take(int bytes, boolean isLarge) {
-            if (bodyBytes.addAndGet(bytes) > (isLarge ? largeBodyBytesMax : bodyBytesMax)) {
-                bodyBytes.addAndGet(-bytes);
-                throw full();
-            }
-            taken += bytes;
+        private synchronized void beginWait() {
+            waitingBytes.addAndGet(fixedBytes);
+            activeBytes.addAndGet(-fixedBytes);
+            waiting += fixedBytes;
+            fixedBytes = 0;
         }
 
         @Override
-        public void close() {
-            bodyBytes.addAndGet(-taken);
-            taken = 0;
+        public synchronized void reserve(long bytes) {
+            if (closed) {
+                return;
+            }
+            if (activeBytes.addAndGet(bytes) > activeBytesMax(content + bytes > SMALL_BYTES_MAX)) {
+                activeBytes.addAndGet(-bytes);
+                throw refusal(content + bytes);
+            }
+            content += bytes;
+            contentBytes.addAndGet(bytes);
+        }
+
+        /** A request that would not even fit into an idle node must not be retried. */
+        private ProblemException refusal(long needed) {
+            long all = budget.getAsLong();
+            long most = all - reserveOf(all);
+            if (needed + fixedBytes <= most) {
+                return overloaded("this node has no memory for the content of this request now");
+            }
+            return new ProblemException(Problem.of(
+                    ProblemType.BODY_TOO_LARGE,
+                    "this request needs more than the " + (most >> 20) + " MB of heap that this node has for requests;"
+                            + " send or ask for less at a time, or give the node a larger heap"));
+        }
+
+        @Override
+        public synchronized void reserveAtLeast(long bytes) {
+            if (bytes > content) {
+                reserve(bytes - content);
+            }
+        }
+
+        @Override
+        public synchronized void release(long bytes) {
+            long released = Math.min(bytes, content);
+            content -= released;
+            contentBytes.addAndGet(-released);
+            activeBytes.addAndGet(-released);
+        }
+
+        @Override
+        public synchronized void close() {
+            release(content);
+            activeBytes.addAndGet(-fixedBytes);
+            waitingBytes.addAndGet(-waiting);
+            requests.decrementAndGet();
+            closed = true;
         }
     }
 }

@@ -43,14 +43,12 @@ public final class RoutingFilter extends HttpFilter {
             chain.doFilter(request, response);
             return;
         }
-        try (var share = loadLimit.share()) {
-            var bufferedRequest = requests.read(request, path(request), share);
-            loadLimit.checkWait(bufferedRequest);
-            response.setHeader(Api.IDEMPOTENCY_KEY, bufferedRequest.key().key());
-            var unflushed = new Unflushed(response);
-            if (bufferedRequest.isAnsweredAnywhere() || routing.routeUnlessLeader(bufferedRequest, unflushed)) {
-                chain.doFilter(bufferedRequest, unflushed);
-            }
+        var bufferedRequest = requests.read(request, path(request));
+        loadLimit.checkWait(bufferedRequest);
+        response.setHeader(Api.IDEMPOTENCY_KEY, bufferedRequest.key().key());
+        var unflushed = new Unflushed(response);
+        if (bufferedRequest.isAnsweredAnywhere() || routing.routeUnlessLeader(bufferedRequest, unflushed)) {
+            chain.doFilter(bufferedRequest, unflushed);
         }
     }
 

@@ -56,14 +56,12 @@ public final class SpareFilter extends HttpFilter {
         if (isOwn || !coordinationGroup.isSpare() || (path.equals(DIAGNOSIS) && !reachesLeader())) {
             chain.doFilter(request, response);
         } else if (RoutingFilter.isMutation(request)) {
-            try (var share = loadLimit.share()) {
-                var bufferedRequest = requests.read(request, path, share);
-                loadLimit.checkWait(bufferedRequest);
-                response.setHeader(Api.IDEMPOTENCY_KEY, bufferedRequest.key().key());
-                if (routing.routeUnlessLeader(bufferedRequest, response)) {
-                    throw new ProblemException(
-                            LeaderRouting.noLeader("this spare has just become a member of the cluster"));
-                }
+            var bufferedRequest = requests.read(request, path);
+            loadLimit.checkWait(bufferedRequest);
+            response.setHeader(Api.IDEMPOTENCY_KEY, bufferedRequest.key().key());
+            if (routing.routeUnlessLeader(bufferedRequest, response)) {
+                throw new ProblemException(
+                        LeaderRouting.noLeader("this spare has just become a member of the cluster"));
             }
         } else if (path.equals(BACKUP)) {
             routing.redirect(request, response);

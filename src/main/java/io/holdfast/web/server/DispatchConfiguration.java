@@ -6,6 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.jackson.autoconfigure.JacksonProperties;
+import org.springframework.boot.jackson.autoconfigure.JsonFactoryBuilderCustomizer;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.boot.webmvc.autoconfigure.WebMvcRegistrations;
 import org.springframework.context.annotation.Bean;
@@ -13,12 +14,15 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.web.filter.RequestContextFilter;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
+import tools.jackson.core.util.JsonRecyclerPools;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Replaces the parts of Spring's request dispatch that were expensive in profiles. */
 @Configuration(proxyBeanMethods = false)
 class DispatchConfiguration {
+
+    private static final int POOLED_BUFFERS = 32;
 
     @Bean
     WebMvcRegistrations indexedHandlerMapping() {
@@ -36,6 +40,12 @@ class DispatchConfiguration {
         var registration = new FilterRegistrationBean<>(new RequestContextFilter());
         registration.setEnabled(false);
         return registration;
+    }
+
+    /** Jackson's default pool would keep the buffers of every response that was ever written at the same time. */
+    @Bean
+    JsonFactoryBuilderCustomizer boundedBufferPool() {
+        return builder -> builder.recyclerPool(JsonRecyclerPools.newBoundedPool(POOLED_BUFFERS));
     }
 
     @Bean

@@ -51,7 +51,8 @@ public final class EdgeFilter extends HttpFilter {
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         response.setHeader(Api.NODE, node);
-        if (connectionDraining.isDraining() && request.getProtocol().startsWith("HTTP/1")) {
+        boolean closes = connectionDraining.isDraining() || loadLimit.shedsConnections();
+        if (closes && request.getProtocol().startsWith("HTTP/1")) {
             response.setHeader("Connection", "close");
         }
         if (request.getDispatcherType() == DispatcherType.ERROR) {
@@ -85,13 +86,8 @@ public final class EdgeFilter extends HttpFilter {
             chain.doFilter(request, response);
             return;
         }
-        if (!loadLimit.enter()) {
-            throw LoadLimit.full();
-        }
-        try {
+        try (var _ = loadLimit.admit(request)) {
             chain.doFilter(request, response);
-        } finally {
-            loadLimit.leave();
         }
     }
 }

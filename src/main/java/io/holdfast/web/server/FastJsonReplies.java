@@ -1,6 +1,9 @@
 package io.holdfast.web.server;
 
 import io.holdfast.web.RefusalException;
+import io.holdfast.web.RequestMemory;
+import io.holdfast.web.routing.BufferedRequest;
+import io.holdfast.web.routing.ResponseContent;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -27,6 +30,11 @@ import tools.jackson.databind.json.JsonMapper;
 final class FastJsonReplies implements HandlerMethodReturnValueHandler, HandlerExceptionResolver {
 
     private static final String OURS = "io.holdfast.";
+
+    private static final int UNCHARGED_BYTES_MAX = 8 * 1_024;
+
+    /** The heap of the objects that a response shows, for each byte of their JSON. */
+    private static final int OBJECT_BYTES_PER_BYTE = 2;
 
     private final JsonMapper mapper;
 
@@ -69,24 +77,32 @@ final class FastJsonReplies implements HandlerMethodReturnValueHandler, HandlerE
         if (value == null || response == null) {
             return;
         }
+        var content = switch (value instanceof ResponseEntity<?> entity ? entity.getBody() : value) {
+            case null -> null;
+            case byte[] raw -> ResponseContent.of(raw);
+            case Object body -> json(body, request);
+        };
         if (value instanceof ResponseEntity<?> entity) {
             response.setStatus(entity.getStatusCode().value());
             entity.getHeaders().forEach((name, values) -> values.forEach(one -> response.addHeader(name, one)));
-            write(response, entity.getBody());
-        } else {
-            write(response, value);
+        }
+        if (content != null) {
+            if (response.getContentType() == null) {
+                response.setContentType(MediaType.APPLICATION_JSON_VALUE);
+            }
+            content.writeTo(response);
         }
     }
 
-    private void write(HttpServletResponse response, @Nullable Object body) throws IOException {
-        if (body == null) {
-            return;
+    /**
+     * Reserves the memory that a slow client makes a read retain. A mutation has been applied and cannot be refused any
+     * more; its response is in proportion to its body.
+     */
+    private ResponseContent json(Object body, NativeWebRequest request) {
+        var content = ResponseContent.json(mapper, body);
+        if (content.length() > UNCHARGED_BYTES_MAX && request.getNativeRequest(BufferedRequest.class) == null) {
+            RequestMemory.current().reserveAtLeast(OBJECT_BYTES_PER_BYTE * content.length());
         }
-        if (response.getContentType() == null) {
-            response.setContentType(MediaType.APPLICATION_JSON_VALUE);
-        }
-        byte[] bytes = body instanceof byte[] raw ? raw : mapper.writeValueAsBytes(body);
-        response.setContentLength(bytes.length);
-        response.getOutputStream().write(bytes);
+        return content;
     }
 }

@@ -4,6 +4,7 @@ import io.github.resilience4j.bulkhead.BulkheadRegistry;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.FeatureLevel;
+import io.holdfast.cluster.HeapConsumer;
 import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.SessionLeases;
 import io.holdfast.core.Limit;
@@ -25,11 +26,13 @@ import io.holdfast.web.routing.EdgeProperties;
 import io.holdfast.web.routing.ForwardSignature;
 import io.holdfast.web.routing.Forwarder;
 import io.holdfast.web.routing.GrantClaims;
+import io.holdfast.web.routing.HttpProtocol;
 import io.holdfast.web.routing.JsonInput;
 import io.holdfast.web.routing.LeaderRouting;
 import io.holdfast.web.routing.LeaderWatch;
 import io.holdfast.web.routing.LoadLimit;
 import io.holdfast.web.routing.MutationArgumentResolver;
+import io.holdfast.web.routing.RequestBudget;
 import io.holdfast.web.routing.RoutingFilter;
 import io.holdfast.web.routing.SpareFilter;
 import io.holdfast.web.routing.TicketWaits;
@@ -42,6 +45,8 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.tomcat.TomcatConnectorCustomizer;
+import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
+import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -119,15 +124,27 @@ class WebConfiguration {
     }
 
     @Bean
-    LoadLimit loadLimit(EdgeProperties properties, NodeRuntime runtime, MeterRegistry meters) {
-        var loadLimit = LoadLimit.of(runtime.heapBytes(), properties.http().requestsMax());
+    LoadLimit loadLimit(
+            EdgeProperties properties, NodeRuntime runtime, List<HeapConsumer> consumers, MeterRegistry meters) {
+        var loadLimit = new LoadLimit(
+                new RequestBudget(runtime.heapBytes(), consumers),
+                properties.http().requestsMax());
         Gauge.builder("holdfast.http.requests.under.way", loadLimit, LoadLimit::requests)
                 .description("Requests in flight, waits and streams included")
                 .register(meters);
-        Gauge.builder("holdfast.http.body.bytes", loadLimit, LoadLimit::bodyBytes)
-                .description("Bytes of the bodies of requests in flight")
+        Gauge.builder("holdfast.http.body.bytes", loadLimit, LoadLimit::contentBytes)
+                .description("Memory that requests in flight have reserved for their bodies and responses")
                 .register(meters);
         return loadLimit;
+    }
+
+    @Bean
+    WebServerFactoryCustomizer<TomcatServletWebServerFactory> limitedConnections(LoadLimit loadLimit) {
+        return factory -> {
+            factory.addConnectorCustomizers(
+                    connector -> ((HttpProtocol) connector.getProtocolHandler()).chargeConnectionsTo(loadLimit));
+            factory.addEngineValves(new UnreadBodyValve(loadLimit));
+        };
     }
 
     @Bean

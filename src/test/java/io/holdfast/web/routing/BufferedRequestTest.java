@@ -71,7 +71,6 @@ class BufferedRequestTest {
         var request = new MockHttpServletRequest(method, path);
         request.setQueryString(query);
         request.setContent(body.getBytes(StandardCharsets.UTF_8));
-        return new BufferedRequestReader(BODY_MAX, randomIds, List.of())
-                .read(request, path, new LoadLimit(1, BODY_MAX + 1).share());
+        return new BufferedRequestReader(BODY_MAX, randomIds, List.of()).read(request, path);
     }
 }

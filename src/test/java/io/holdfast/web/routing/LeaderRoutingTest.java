@@ -473,7 +473,7 @@ class LeaderRoutingTest {
     private Filter filter() {
         var watch = new LeaderWatch(consensus);
         var problems = new ProblemWriter(JsonMapper.shared());
-        var loadLimit = new LoadLimit(100, 1 << 20);
+        var loadLimit = new LoadLimit(() -> 1 << 30, 100);
         forwarder = new Forwarder(
                 properties,
                 "n1",

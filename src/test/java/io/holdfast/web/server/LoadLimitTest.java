@@ -19,6 +19,7 @@ import io.holdfast.web.ProblemWriter;
 import io.holdfast.web.RandomIds;
 import io.holdfast.web.routing.BufferedRequestReader;
 import io.holdfast.web.routing.LoadLimit;
+import io.holdfast.web.routing.RequestBudget;
 import io.holdfast.web.routing.RoutingFilter;
 import io.holdfast.web.routing.SpareFilter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -27,7 +28,10 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,25 +43,101 @@ class LoadLimitTest {
 
     private static final long MEGABYTE = 1 << 20;
 
-    @Test
-    void defaultRequestLimitDependsOnHeapSize() {
-        var loadLimit = LoadLimit.of(32 * MEGABYTE, 0);
+    private static final long BUDGET = 100 * MEGABYTE;
 
-        for (int i = 0; i < 512; i++) {
-            assertThat(loadLimit.enter()).isTrue();
+    private final LoadLimit loadLimit = new LoadLimit(() -> BUDGET, 0);
+
+    private static MockHttpServletRequest request(String method, String path) {
+        var request = new MockHttpServletRequest(method, "/api/v1" + path);
+        request.setServletPath(request.getRequestURI());
+        return request;
+    }
+
+    private static boolean isRefused(ThrowingCallable action) {
+        var refusal = catchThrowableOfType(ProblemException.class, action);
+        return refusal != null && refusal.problem().type().equals(ProblemType.OVERLOADED);
+    }
+
+    private static boolean enters(LoadLimit limit) {
+        return !isRefused(() -> limit.admit(request("GET", "/locks")));
+    }
+
+    /** Admits requests that wait at this path until one is refused, and returns their number. */
+    private static int fill(LoadLimit limit, String path) {
+        var filter = new RoutingFilter(mock(), mock(), limit);
+        for (int waiting = 0; ; waiting++) {
+            var request = request("GET", path);
+            request.setParameter("wait", "30s");
+            var admission = limit.admit(request);
+            if (isRefused(() -> filter.doFilter(request, new MockHttpServletResponse(), (_, _) -> {}))) {
+                admission.close();
+                return waiting;
+            }
         }
-        assertThat(loadLimit.enter()).isFalse();
-        loadLimit.leave();
-        assertThat(loadLimit.enter()).isTrue();
-        assertThat(loadLimit.requests()).isEqualTo(512);
     }
 
     @Test
-    void configuredLimitOverridesTheDefault() {
-        var loadLimit = LoadLimit.of(32 * MEGABYTE, 1);
+    void closedAdmissionsReturnAllOfTheirMemory() {
+        var admissions = new ArrayList<LoadLimit.Admission>();
+        while (!isRefused(() -> admissions.add(loadLimit.admit(request("GET", "/locks"))))) {
+            assertThat(loadLimit.requests()).isLessThan(2_000);
+        }
+        admissions.forEach(LoadLimit.Admission::close);
+        admissions.getFirst().reserve(MEGABYTE);
 
-        assertThat(loadLimit.enter()).isTrue();
-        assertThat(loadLimit.enter()).isFalse();
+        assertThat(loadLimit.requests()).isZero();
+        assertThat(loadLimit.contentBytes()).isZero();
+        assertThat(fill(loadLimit, "/events")).isEqualTo(fill(new LoadLimit(() -> BUDGET, 0), "/events"));
+    }
+
+    @Test
+    void configuredLimitAppliesBesideTheMemory() {
+        var limit = new LoadLimit(() -> BUDGET, 1);
+
+        assertThat(enters(limit)).isTrue();
+        assertThat(enters(limit)).isFalse();
+    }
+
+    @Test
+    void subscriptionsLeaveMemoryForAcquisitionsAndBothForTheLargestBatch() {
+        assertThat(fill(loadLimit, "/events")).isGreaterThan(900);
+        assertThat(fill(loadLimit, "/tickets/7")).isGreaterThan(100);
+
+        loadLimit.admit(request("POST", "/caches/c/entries/batch-put")).reserve(19 * MEGABYTE);
+        assertThat(enters(loadLimit)).isTrue();
+    }
+
+    @Test
+    void requestsAreServedAfterTheBudgetHasShrunkBelowTheWaitingOnes() {
+        var budget = new AtomicLong(10 * BUDGET);
+        var limit = new LoadLimit(budget::get, 0);
+        fill(limit, "/events");
+
+        budget.set(BUDGET);
+
+        assertThat(enters(limit)).isTrue();
+        assertThat(fill(limit, "/events")).isZero();
+    }
+
+    @Test
+    void budgetShrinksWithTheStateButNeverVanishes() {
+        long heap = 1_024 * MEGABYTE;
+        long idle = new RequestBudget(heap, List.of()).getAsLong();
+
+        assertThat(new RequestBudget(heap, List.of(() -> BUDGET, () -> 1)).getAsLong())
+                .isBetween(idle - BUDGET, idle - BUDGET * 4 / 5);
+        assertThat(new RequestBudget(heap, List.of(() -> heap)).getAsLong()).isEqualTo(heap / 8);
+    }
+
+    @Test
+    void contentThatCanNeverFitIsNotToBeRetried() {
+        loadLimit.admit(request("GET", "/definitions")).reserve(BUDGET / 2);
+        var second = loadLimit.admit(request("GET", "/definitions"));
+
+        assertThat(isRefused(() -> second.reserve(BUDGET / 2))).isTrue();
+        assertThatThrownBy(() -> second.reserve(BUDGET))
+                .hasMessageContainingAll("body-too-large", "76 MB", "larger heap");
+        assertThat(loadLimit.contentBytes()).isEqualTo(BUDGET / 2);
     }
 
     @ParameterizedTest
@@ -78,15 +158,15 @@ class LoadLimitTest {
             """)
     void consumersLeaveRoomForAcquisitionsAndBothForRequestsThatDoNotWait(
             String method, String path, String wait, String header, String body, int admitted) {
-        var loadLimit = new LoadLimit(50, MEGABYTE);
+        var limit = new LoadLimit(() -> BUDGET, 50);
         var reader = new BufferedRequestReader(1_000, new RandomIds(), List.of());
         var coordination = mock(CoordinationGroup.class);
         when(coordination.isSpare()).thenReturn(true);
-        var filters = List.of(
-                new RoutingFilter(reader, mock(), loadLimit), new SpareFilter(coordination, reader, mock(), loadLimit));
+        var filters =
+                List.of(new RoutingFilter(reader, mock(), limit), new SpareFilter(coordination, reader, mock(), limit));
 
         // The request itself is one of those that have entered.
-        while (loadLimit.enter()) {
+        while (enters(limit)) {
             for (var filter : filters) {
                 var request = new MockHttpServletRequest(method, "/api/v1" + path);
                 request.setServletPath(request.getRequestURI());
@@ -103,60 +183,42 @@ class LoadLimitTest {
                 // A spare refuses every stream.
                 boolean isSpareStream = filter instanceof SpareFilter && request.getHeader("Accept") != null;
                 assertThat(thrown != null && thrown.problem().type().equals(ProblemType.OVERLOADED))
-                        .as("refused as request %d", loadLimit.requests())
-                        .isEqualTo(!isSpareStream && loadLimit.requests() > admitted);
+                        .as("refused as request %d", limit.requests())
+                        .isEqualTo(!isSpareStream && limit.requests() > admitted);
             }
         }
     }
 
     @Test
     void limitIsReportedAsReachedOnceWaitsAreRejected() {
-        var loadLimit = new LoadLimit(50, MEGABYTE);
+        var limit = new LoadLimit(() -> BUDGET, 50);
         var report = mock(UsageReport.class);
 
-        while (loadLimit.enter()) {
-            loadLimit.reportUsage(report);
+        while (enters(limit)) {
+            limit.reportUsage(report);
         }
 
         verify(report).add(Limit.REQUESTS, 44, 50);
         verify(report).add(Limit.REQUESTS, 45, 45);
     }
 
-    @Test
-    void bodiesAreLimitedToAnEighthOfTheHeap() {
-        var loadLimit = LoadLimit.of(8 * MEGABYTE, 0);
-        try (var first = loadLimit.share();
-                var second = loadLimit.share()) {
-            first.take((int) MEGABYTE - 10, false);
-            second.take(10, false);
-
-            assertThatThrownBy(() -> second.take(1, false))
-                    .isInstanceOfSatisfying(
-                            ProblemException.class,
-                            e -> assertThat(e.problem().type()).isEqualTo(ProblemType.OVERLOADED));
-            assertThat(loadLimit.bodyBytes()).isEqualTo(MEGABYTE);
-        }
-        assertThat(loadLimit.bodyBytes()).isZero();
-    }
-
     /** A length of -1 stands for a chunked body. */
     @ParameterizedTest
-    @CsvSource({"100, 100, true", "100, -1, true", "20000, 20000, false", "20000, -1, false"})
+    @CsvSource({"100, 100, true", "100, -1, true", "400000, 400000, false", "400000, -1, false"})
     void largeUploadsLeaveRoomForSmallBodies(int bytes, long declared, boolean isAdmitted) {
-        var loadLimit = new LoadLimit(1, MEGABYTE);
-        while (startUpload(loadLimit, 32_768, 32_768)) {
-            assertThat(loadLimit.bodyBytes()).isLessThanOrEqualTo(MEGABYTE);
+        while (startUpload(400_000, 400_000)) {
+            assertThat(loadLimit.contentBytes()).isLessThanOrEqualTo(BUDGET);
         }
 
-        assertThat(startUpload(loadLimit, bytes, declared)).isEqualTo(isAdmitted);
+        assertThat(startUpload(bytes, declared)).isEqualTo(isAdmitted);
         var report = mock(UsageReport.class);
         loadLimit.reportUsage(report);
-        long used = loadLimit.bodyBytes();
+        long used = loadLimit.contentBytes();
         verify(report).add(eq(Limit.REQUEST_BODIES), eq(used), longThat(max -> used > 0.98 * max && used <= max));
     }
 
     /** Returns whether the body is admitted. Its memory stays reserved, as it does during a slow upload. */
-    private static boolean startUpload(LoadLimit loadLimit, int bytes, long declared) {
+    private boolean startUpload(int bytes, long declared) {
         var request = new MockHttpServletRequest("POST", "/api/v1/locks") {
             @Override
             public long getContentLengthLong() {
@@ -165,14 +227,12 @@ class LoadLimitTest {
         };
         request.setContent(new byte[bytes]);
         var reader = new BufferedRequestReader(500_000, new RandomIds(), List.of());
-        var refusal = catchThrowableOfType(
-                ProblemException.class, () -> reader.read(request, "/api/v1/locks", loadLimit.share()));
-        return refusal == null;
+        loadLimit.admit(request);
+        return !isRefused(() -> reader.read(request, "/api/v1/locks"));
     }
 
     @Test
     void bodyBytesAreCountedAsTheyArrive() throws IOException {
-        var loadLimit = new LoadLimit(1, 1_000_000);
         var calls = new BufferedRequestReader(500_000, new RandomIds(), List.of());
         var announced = new MockHttpServletRequest("POST", "/api/v1/locks") {
             @Override
@@ -182,9 +242,9 @@ class LoadLimitTest {
         };
         announced.setContent(new byte[40_000]);
 
-        try (var share = loadLimit.share()) {
-            assertThat(calls.read(announced, "/api/v1/locks", share).body()).hasSize(40_000);
-            assertThat(loadLimit.bodyBytes()).isLessThan(60_000);
+        try (var _ = loadLimit.admit(announced)) {
+            assertThat(calls.read(announced, "/api/v1/locks").body()).hasSize(40_000);
+            assertThat(loadLimit.contentBytes()).isBetween(3 * 40_000L, 3 * 60_000L);
         }
     }
 
@@ -202,20 +262,22 @@ class LoadLimitTest {
         };
         request.setContent(bytes);
 
-        try (var share = new LoadLimit(1, MEGABYTE).share()) {
-            var bufferedRequest = new BufferedRequestReader(200_000, new RandomIds(), List.of())
-                    .read(request, "/api/v1/locks", share);
+        try (var _ = loadLimit.admit(request)) {
+            var bufferedRequest =
+                    new BufferedRequestReader(200_000, new RandomIds(), List.of()).read(request, "/api/v1/locks");
             assertThat(new ByteArrayInputStream(bufferedRequest.body())).hasBinaryContent(bytes);
         }
     }
 
     @Test
     void healthChecksAreExemptFromTheLimit() throws Exception {
+        var full = new LoadLimit(() -> BUDGET, 1);
+        full.admit(request("GET", "/locks"));
         var filter = new EdgeFilter(
                 "n1",
                 new ProblemWriter(JsonMapper.shared()),
                 new RequestMeters(new SimpleMeterRegistry(), new LatestProblems()),
-                new LoadLimit(0, 0),
+                full,
                 new ConnectionDraining(Duration.ZERO),
                 request -> request.getRequestURI().equals("/livez"));
         FilterChain here = (_, to) -> to.getWriter().write("here");
