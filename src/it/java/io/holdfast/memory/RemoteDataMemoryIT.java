@@ -1,0 +1,51 @@
+package io.holdfast.memory;
+
+import static io.holdfast.memory.SmallNode.OVERLOADED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.fixture.Lane;
+import io.holdfast.harness.FailureArtifacts;
+import io.holdfast.harness.ProcessCluster;
+import io.holdfast.memory.RawConnection.Response;
+import java.util.List;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Small requests for large data end neither the node that receives them, nor the leader from which it fetches the data. */
+@Timeout(600)
+@Tag(Lane.SIGNALS)
+class RemoteDataMemoryIT {
+
+    private static final int READERS = 300;
+
+    /** A read that has waited for too long behind the others is answered as unavailable. */
+    private static final int UNAVAILABLE = 503;
+
+    @RegisterExtension
+    static final FailureArtifacts ARTIFACTS = new FailureArtifacts();
+
+    @Test
+    void hundredsOfLargeReadsThroughEachNodeAreServedOrRefused() {
+        var cluster = ARTIFACTS.of(
+                ProcessCluster.open(SmallNode.plan("remote-memory", 2).with("holdfast.data-groups", 1)));
+        var nodes = cluster.names().stream()
+                .map(name -> new SmallNode(cluster, name))
+                .toList();
+        LargestRequests.storeValuesAndMessages(nodes.getFirst());
+
+        for (var node : nodes) {
+            node.succeed(LargestRequests.missesThenValues());
+            for (IntFunction<RawRequest> requests :
+                    List.<IntFunction<RawRequest>>of(LargestRequests::value, _ -> LargestRequests.receive())) {
+                assertThat(node.sendAtOnce(READERS, requests))
+                        .extracting(Response::status)
+                        .contains(200)
+                        .isSubsetOf(200, 204, OVERLOADED, UNAVAILABLE);
+            }
+        }
+        nodes.forEach(node -> node.succeed(LargestRequests.value(0)));
+    }
+}
