@@ -40,7 +40,8 @@ final class ManagementFilter extends HttpFilter {
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         var endpoint = actuator.endpointAt(request, PathPrefix.strip(request));
-        if (ActuatorPaths.HEALTH.equals(endpoint) && !callers.hasCredentials(request)) {
+        if (ActuatorPaths.HEALTH.equals(endpoint)
+                && (!callers.hasCredentials(request) || CrossSiteValve.hasUntrustedHost(request))) {
             chain.doFilter(request, response);
             return;
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.web.Http;
 import io.holdfast.web.InMemoryCoordinationGroup;
+import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -15,10 +16,12 @@ class CallerTest {
     private static final String ME = "/api/v1/me";
 
     private final Http http;
+    private final int port;
 
     CallerTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         consensus.lead();
         http = new Http(port);
+        this.port = port;
     }
 
     @Test
@@ -33,6 +36,15 @@ class CallerTest {
         assertThat(me.json().path("rules").valueStream().map(rule -> rule.asString()))
                 .containsExactly("writer@lock:a.", "reader@*:shared.");
         assertThat(me.json().path("authenticationRequired").asBoolean()).isTrue();
+    }
+
+    /** A proxy may add a key to the requests of a browser. */
+    @Test
+    void keyAdmitsAnyHostButNoOtherOrigin() throws IOException {
+        assertThat(CrossSiteTest.get(port, ME, "other.example", "X-Api-Key: " + Tenant.ADMIN_KEY))
+                .startsWith("HTTP/1.1 200");
+        assertThat(Tenant.admin(http).get(ME, "Origin", "https://other.example").status())
+                .isEqualTo(403);
     }
 
     @Test

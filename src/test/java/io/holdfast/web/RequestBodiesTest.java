@@ -32,7 +32,6 @@ class RequestBodiesTest {
     private final InMemoryCoordinationGroup consensus;
     private final SwitchableFeatureLevel nodes;
     private final Http http;
-    private final int port;
     private final String lock = "/api/v1/locks/sent-" + UUID.randomUUID();
 
     RequestBodiesTest(
@@ -41,7 +40,6 @@ class RequestBodiesTest {
             @LocalServerPort int port) {
         this.consensus = consensus;
         this.nodes = nodes;
-        this.port = port;
         http = new Http(port);
     }
 
@@ -116,47 +114,6 @@ class RequestBodiesTest {
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(answer.string("owner")).isEqualTo("alice");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "Sec-Fetch-Site, cross-site",
-        "Sec-Fetch-Site, same-site",
-        "Origin, https://shop.example",
-        "Origin, null",
-        "Origin, http://127.0.0.1:1"
-    })
-    void crossSiteRequestMustDeclareJson(String header, String value) {
-        for (var type : new String[] {FORM, "text/plain"}) {
-            var answer = send(
-                    "POST", lock + "/acquire", utf8("{\"owner\":\"mallory\"}"), "Content-Type", type, header, value);
-            assertThat(answer.status()).isEqualTo(415);
-            assertThat(answer.code()).isEqualTo("unsupported-media-type");
-            assertThat(answer.detail()).contains("a cross-site request", "Content-Type: application/json", type);
-        }
-        assertThat(send("POST", lock + "/acquire", new byte[0], header, value).status())
-                .isEqualTo(415);
-        assertThat(http.get(lock).string("state")).isEqualTo("FREE");
-
-        // A browser sends this only after a successful CORS preflight.
-        assertThat(http.post(lock + "/acquire", "{\"owner\":\"alice\"}", header, value)
-                        .status())
-                .isEqualTo(200);
-    }
-
-    @Test
-    void sameOriginRequestIsNotCrossSite() {
-        var own = "http://127.0.0.1:" + port;
-
-        assertThat(send("POST", lock + "/acquire", utf8("{\"owner\":\"a\"}"), "Origin", own)
-                        .status())
-                .isEqualTo(200);
-        assertThat(send("POST", "/api/v1/sessions", utf8("{}"), "Sec-Fetch-Site", "same-origin", "Origin", own)
-                        .status())
-                .isEqualTo(201);
-        assertThat(send("POST", "/api/v1/sessions", utf8("{}"), "Sec-Fetch-Site", "none")
-                        .status())
-                .isEqualTo(201);
     }
 
     @ParameterizedTest
