@@ -125,6 +125,7 @@ class UnreliableCallersIT {
                 .with("holdfast.security.authentication", "required")
                 .with("holdfast.security.cluster-secret", "a".repeat(64))
                 .with("holdfast.security.admin-key", ADMIN_KEY)
+                .with("spring.security.oauth2.resourceserver.jwt.audiences", "holdfast")
                 .with("spring.security.oauth2.resourceserver.jwt.issuer-uri", ISSUER.uri())
                 .with("holdfast.cache.redis.enabled", true)
                 .with("spring.data.redis.host", "127.0.0.1")

@@ -134,7 +134,7 @@ class SecurityConfiguration {
             Environment environment,
             IssuerProperties issuers,
             ObjectProvider<JwtDecoder> unnamed) {
-        var warnings = IssuerWarnings.of(environment, issuers, unnamed.getIfAvailable() != null, access.isRequired());
+        var warnings = IssuerCheck.check(environment, issuers, unnamed.getIfAvailable() != null, access.isRequired());
         warnings.forEach(warning -> LOG.warn("{}", warning));
         return new NodeFigures.Settings(
                 access.isRequired(),

@@ -104,10 +104,8 @@ final class TokenDecoders {
         if (uri != null) {
             validators.add(token -> checkIssuer(uri, token.getClaimAsString(JwtClaimNames.ISS)));
         }
-        if (!audiences.isEmpty()) {
-            validators.add(new JwtClaimValidator<List<String>>(
-                    JwtClaimNames.AUD, named -> named != null && !Collections.disjoint(named, audiences)));
-        }
+        validators.add(new JwtClaimValidator<List<String>>(
+                JwtClaimNames.AUD, named -> named != null && !Collections.disjoint(named, audiences)));
         return JwtValidators.createDefaultWithValidators(validators);
     }
 

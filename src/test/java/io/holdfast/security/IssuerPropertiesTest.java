@@ -68,12 +68,13 @@ class IssuerPropertiesTest {
     }
 
     @Test
-    void eachIssuerWithoutAnAudienceCausesAWarning() {
-        assertThat(IssuerWarnings.of(environment, bind("AUDIENCES", ""), true, true))
-                .satisfiesExactly(
-                        named -> assertThat(named).endsWith("set holdfast.security.issuers.sso.audiences"),
-                        unnamed -> assertThat(unnamed)
-                                .endsWith("set spring.security.oauth2.resourceserver.jwt.audiences"));
+    void anIssuerWithoutAnAudiencePreventsTheStart() {
+        assertThatThrownBy(() -> IssuerCheck.check(environment, bind("AUDIENCES", ""), false, true))
+                .isInstanceOf(UnsafeSettingException.class)
+                .hasMessageStartingWith("holdfast.security.issuers.sso.audiences");
+        assertThatThrownBy(() -> IssuerCheck.check(environment, bind("AUDIENCES", "holdfast"), true, true))
+                .isInstanceOf(UnsafeSettingException.class)
+                .hasMessageStartingWith("spring.security.oauth2.resourceserver.jwt.audiences");
     }
 
     @Test
@@ -81,8 +82,8 @@ class IssuerPropertiesTest {
         environment.setProperty("spring.security.oauth2.resourceserver.jwt.audiences[0]", "holdfast");
         var issuers = bind("AUDIENCES", "holdfast");
 
-        assertThat(IssuerWarnings.of(environment, issuers, true, true)).isEmpty();
-        assertThat(IssuerWarnings.of(environment, issuers, false, false))
+        assertThat(IssuerCheck.check(environment, issuers, true, true)).isEmpty();
+        assertThat(IssuerCheck.check(environment, issuers, false, false))
                 .singleElement()
                 .asString()
                 .contains("authentication is off");
