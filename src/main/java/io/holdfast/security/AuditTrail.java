@@ -24,6 +24,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +62,9 @@ final class AuditTrail implements Audit, SmartLifecycle {
 
     /** A receipt is a bearer credential, so it is not recorded. */
     private static final String RECEIPT = "receipt";
+
+    /** A whole key, which a caller may send by mistake in place of its id. The group omits the secret. */
+    private static final Pattern API_KEY = Pattern.compile("(hf_[0-9a-f]{16})_[\\w-]{43}");
 
     private static final Logger LOG = LoggerFactory.getLogger(AuditTrail.class);
 
@@ -195,7 +199,9 @@ final class AuditTrail implements Audit, SmartLifecycle {
         if (request.getAttribute(Caller.OBJECTS) instanceof String objects) {
             named.add("names=" + objects);
         }
-        return named.isEmpty() && operation(request).isEmpty() ? request.getRequestURI() : String.join(" ", named);
+        var object =
+                named.isEmpty() && operation(request).isEmpty() ? request.getRequestURI() : String.join(" ", named);
+        return object.contains("hf_") ? API_KEY.matcher(object).replaceAll("$1") : object;
     }
 
     private void enqueue(AuditLine line) {

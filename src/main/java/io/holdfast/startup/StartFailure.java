@@ -42,6 +42,10 @@ public record StartFailure(String message, int exitCode) {
 
     private static final Pattern SSL_BUNDLE_CLASS =
             Pattern.compile("org\\.springframework\\.boot\\.(autoconfigure\\.)?ssl\\.");
+
+    /** A key without its PEM header, which Spring Boot takes for the name of a file. */
+    private static final Pattern INLINE_KEY = Pattern.compile("[A-Za-z0-9+/=\\r\\n]{120,}");
+
     private static final Path SELF = Path.of("/proc/self");
     private static final String OWN_DIRECTORY =
             "create a dedicated directory for this user, and set holdfast.node.data-dir to it";
@@ -71,10 +75,11 @@ public record StartFailure(String message, int exitCode) {
                 return new StartFailure(String.valueOf(unusable.getMessage()), RESOURCE_UNAVAILABLE);
             }
             if (isThrownBySslBundle(cause)) {
+                var reason = String.valueOf(
+                        NestedExceptionUtils.getMostSpecificCause(cause).getMessage());
                 return new StartFailure(
                         "a certificate or key cannot be loaded (%s); check the files named under spring.ssl.bundle"
-                                .formatted(NestedExceptionUtils.getMostSpecificCause(cause)
-                                        .getMessage()),
+                                .formatted(INLINE_KEY.matcher(reason).replaceAll("...")),
                         RESOURCE_UNAVAILABLE);
             }
         }

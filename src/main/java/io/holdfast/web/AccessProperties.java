@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ExitCodeGenerator;
@@ -18,7 +19,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param clusterSecret a secret known to all nodes and nobody else; signs forwarded requests
  * @param clusterSecretFile a file that contains it, as an alternative
  * @param trustedNetwork allows a node without authentication to accept requests from other hosts
- * @param adminKey the first admin key, so that none is generated and printed; create one with {@code ./holdfast keys mint}
+ * @param adminKey the first admin key; create one with {@code ./holdfast keys mint}
  * @param adminKeyFile a file that contains it, as an alternative
  * @param sessionsMax the largest number of sessions of one principal
  */
@@ -38,18 +39,22 @@ public record AccessProperties(
         REQUIRED
     }
 
-    private static final class SecretEncodingException extends IllegalArgumentException implements ExitCodeGenerator {
+    private static final class SecretFileException extends IllegalArgumentException implements ExitCodeGenerator {
 
         private static final long serialVersionUID = 1L;
+        private static final int RESOURCE_UNAVAILABLE = 1;
         private static final int CONFIGURATION_REFUSED = 78;
 
-        private SecretEncodingException(Path file) {
-            super(file + " is binary or encoded in UTF-16; save it as UTF-8 text");
+        private final int exitCode;
+
+        private SecretFileException(String message, int exitCode) {
+            super(message);
+            this.exitCode = exitCode;
         }
 
         @Override
         public int getExitCode() {
-            return CONFIGURATION_REFUSED;
+            return exitCode;
         }
     }
 
@@ -59,17 +64,17 @@ public record AccessProperties(
 
     /** The configured value; null if there is none. */
     public @Nullable String secret() {
-        return from(clusterSecret, clusterSecretFile);
+        return from("cluster-secret", clusterSecret, clusterSecretFile);
     }
 
     /** The configured value; null if there is none. */
     public @Nullable String firstKey() {
         // A byte order mark stays part of the cluster secret, which must be the same for all releases.
-        var key = from(adminKey, adminKeyFile);
+        var key = from("admin-key", adminKey, adminKeyFile);
         return key == null ? null : key.replace("\ufeff", "").strip();
     }
 
-    private static @Nullable String from(@Nullable String value, @Nullable Path file) {
+    private static @Nullable String from(String setting, @Nullable String value, @Nullable Path file) {
         if (value != null && !value.isBlank()) {
             return value.strip();
         }
@@ -79,7 +84,14 @@ public record AccessProperties(
         try {
             return Files.readString(file, StandardCharsets.UTF_8).strip();
         } catch (CharacterCodingException _) {
-            throw new SecretEncodingException(file);
+            throw new SecretFileException(
+                    file + " is binary or encoded in UTF-16; save it as UTF-8 text",
+                    SecretFileException.CONFIGURATION_REFUSED);
+        } catch (NoSuchFileException _) {
+            // The message omits the path, which may be the secret itself.
+            throw new SecretFileException(
+                    "holdfast.security." + setting + "-file names no existing file; set it to the path of one",
+                    SecretFileException.RESOURCE_UNAVAILABLE);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file, e);
         }

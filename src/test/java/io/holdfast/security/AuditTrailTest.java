@@ -61,6 +61,15 @@ class AuditTrailTest {
     }
 
     @Test
+    void aKeyThatIsSentInPlaceOfItsIdIsRecordedWithoutItsSecret() {
+        var writer = admin.with("writer");
+
+        admin.delete("/api/v1/keys/" + writer.token());
+
+        assertThat(lineWith("hf_" + writer.key()).path("object").asString()).isEqualTo("key=hf_" + writer.key());
+    }
+
+    @Test
     void aMutationIsRecordedWithItsLogPosition() {
         var path = "/api/v1/locks/" + lock + "/acquire";
         var held = admin.post(path, "{\"owner\":\"a\"}", "Idempotency-Key", "first-" + lock);

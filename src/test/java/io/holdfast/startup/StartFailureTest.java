@@ -83,6 +83,15 @@ class StartFailureTest {
     }
 
     @Test
+    void aKeyWithoutItsPemHeaderIsNotReported() {
+        var details = PemSslStoreDetails.forCertificate("MIGHAgEAMBMGByqGSM49+/".repeat(8));
+
+        var failure = StartFailure.of(catchThrowable(() -> new PemSslStoreBundle(details, null).getKeyStore()));
+
+        assertThat(failure.message()).contains("spring.ssl.bundle").doesNotContain("MIGH");
+    }
+
+    @Test
     void aProgrammingErrorIsLeftToSpringBoot() {
         assertThat(StartFailure.of(new IllegalStateException("a bean failed", new IOException("closed"))))
                 .isNull();

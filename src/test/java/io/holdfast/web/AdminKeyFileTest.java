@@ -24,4 +24,17 @@ class AdminKeyFileTest {
                 .isInstanceOf(ExitCodeGenerator.class)
                 .hasMessageContaining("UTF-16");
     }
+
+    @Test
+    void aSecretInPlaceOfAPathIsNotReported() {
+        var secret = Path.of("hf_secret");
+        var access =
+                new AccessProperties(AccessProperties.Authentication.REQUIRED, null, secret, false, null, secret, 1);
+
+        assertThatThrownBy(access::firstKey)
+                .hasMessageStartingWith("holdfast.security.admin-key-file")
+                .hasMessageNotContaining("hf_secret")
+                .hasNoCause();
+        assertThatThrownBy(access::secret).hasMessageStartingWith("holdfast.security.cluster-secret-file");
+    }
 }

@@ -32,6 +32,12 @@ final class ApiKeyResponses {
             var access = create.access();
             return new NewKeyView(key, create.principal(), access.roleName(), access.ruleTexts(), token);
         }
+
+        /** Omits the token, because Spring logs response bodies at the level DEBUG. */
+        @Override
+        public String toString() {
+            return "NewKeyView[key=" + key + "]";
+        }
     }
 
     /** A key without its secret, which is not stored. */

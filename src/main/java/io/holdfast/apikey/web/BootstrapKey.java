@@ -33,9 +33,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
 /**
- * Ensures that a cluster with authentication has an unrestricted admin key. The leader creates the configured key, or
- * else generates one and logs it. A configured key that may have been revoked is created only to replace a key that the
- * operator names.
+ * Creates the configured admin key in a cluster with authentication that has no unrestricted one. A key that may have been
+ * revoked is created only to replace a key that the operator names.
  */
 @Component
 final class BootstrapKey implements SmartLifecycle {
@@ -47,7 +46,6 @@ final class BootstrapKey implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(BootstrapKey.class);
 
     private final CoordinationGroup coordinationGroup;
-    private final ApiKeyGenerator apiKeyGenerator;
     private final @Nullable BearerKey configured;
     private final boolean required;
     private final @Nullable ApiKeyId lost;
@@ -62,7 +60,6 @@ final class BootstrapKey implements SmartLifecycle {
 
     BootstrapKey(
             CoordinationGroup coordinationGroup,
-            ApiKeyGenerator apiKeyGenerator,
             AccessProperties access,
             KeyRecoveryProperties recovery,
             Environment environment,
@@ -72,7 +69,6 @@ final class BootstrapKey implements SmartLifecycle {
         this.lost = recovery.lostKey();
         this.used = new UsedAdminKeys(NodeDirectory.of(environment));
         this.coordinationGroup = coordinationGroup;
-        this.apiKeyGenerator = apiKeyGenerator;
         this.required = access.isRequired();
         var text = access.firstKey();
         this.configured = text == null ? null : BearerKey.parse(text);
@@ -129,11 +125,18 @@ final class BootstrapKey implements SmartLifecycle {
     }
 
     private boolean reconcile() {
+        if (configured == null) {
+            if (coordinationGroup.leads() && admins().isEmpty()) {
+                warn("the cluster has no admin key; generate one with holdfast keys mint, set it as"
+                        + " holdfast.security.admin-key on all nodes, and restart them");
+            }
+            return true;
+        }
         if (coordinationGroup.leads()) {
             var before = admins();
             if (before.isEmpty()) {
-                begin();
-            } else if (configured != null && lost != null && hasLostKey(before)) {
+                begin(configured);
+            } else if (lost != null && hasLostKey(before)) {
                 replace(lost, configured);
             }
         }
@@ -141,18 +144,16 @@ final class BootstrapKey implements SmartLifecycle {
         if (admins.isEmpty() || hasLostKey(admins)) {
             return false;
         }
-        if (configured != null) {
-            used.add(coordinationGroup.view().clusterId(), configured.key());
-            if (!isAmong(admins, configured)) {
-                warn(
-                        "holdfast.security.admin-key is not a key of this cluster, or not an admin, and has no effect. If it was"
-                                + " revoked, no action is needed. If it is new and an admin key is lost, set "
-                                + KeyRecoveryProperties.PROPERTY
-                                + " on all nodes to the id of the lost key, one of: "
-                                + admins.stream()
-                                        .map(key -> key.key() + " (" + key.principal() + ")")
-                                        .collect(Collectors.joining(", ")));
-            }
+        used.add(coordinationGroup.view().clusterId(), configured.key());
+        if (!isAmong(admins, configured)) {
+            warn(
+                    "holdfast.security.admin-key is not a key of this cluster, or not an admin, and has no effect. If it was"
+                            + " revoked, no action is needed. If it is new and an admin key is lost, set "
+                            + KeyRecoveryProperties.PROPERTY
+                            + " on all nodes to the id of the lost key, one of: "
+                            + admins.stream()
+                                    .map(key -> key.key() + " (" + key.principal() + ")")
+                                    .collect(Collectors.joining(", ")));
         }
         return true;
     }
@@ -171,21 +172,14 @@ final class BootstrapKey implements SmartLifecycle {
                 .anyMatch(key -> key.key().equals(token.key()) && key.hash().matches(token.hash()));
     }
 
-    private void begin() {
-        if (configured != null && used.contains(coordinationGroup.view().clusterId(), configured.key())) {
+    private void begin(BearerKey token) {
+        if (used.contains(coordinationGroup.view().clusterId(), token.key())) {
             warn(
                     "the last admin key has expired, and holdfast.security.admin-key is not used again, because it may have"
                             + " been revoked; configure a new one from ./holdfast keys mint, and restart the nodes");
             return;
         }
-        var token = configured == null ? apiKeyGenerator.generate() : configured;
-        var result = create(token, principal -> new Begin(token.key(), principal, token.hash()));
-        if (result instanceof ApiKeyResult.Created && configured == null) {
-            LOG.warn(
-                    "created the first admin key. It is shown only once: create other keys with it, then revoke"
-                            + " it. key={}",
-                    token.token());
-        }
+        create(token, principal -> new Begin(token.key(), principal, token.hash()));
     }
 
     /** The old key is revoked last, so that the next leader completes an interrupted replacement. */
@@ -203,7 +197,7 @@ final class BootstrapKey implements SmartLifecycle {
     }
 
     /** Uses a principal of its own for the key if the usual one has the maximum number of keys. */
-    private Result create(BearerKey token, Function<String, ApiKeyCommand> forPrincipal) {
+    private void create(BearerKey token, Function<String, ApiKeyCommand> forPrincipal) {
         var result = submit(forPrincipal.apply(PRINCIPAL));
         if (result.equals(new ApiKeyResult.Refused(ApiKeyResult.Reason.LIVE_MAX))) {
             result = submit(forPrincipal.apply(PRINCIPAL + '-' + token.key()));
@@ -214,7 +208,6 @@ final class BootstrapKey implements SmartLifecycle {
                             ? "its id is in use; configure a new one from ./holdfast keys mint"
                             : "the cluster has the maximum number of keys"));
         }
-        return result;
     }
 
     private Result submit(ApiKeyCommand command) {

@@ -11,7 +11,6 @@ import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.core.Request;
 import io.holdfast.web.AccessProperties;
 import io.holdfast.web.InMemoryCoordinationGroup;
-import io.holdfast.web.RandomIds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.env.MockEnvironment;
@@ -31,7 +30,6 @@ class ApiKeyAuthenticatorTest {
             coordinationGroup,
             new BootstrapKey(
                     coordinationGroup,
-                    new ApiKeyGenerator(new RandomIds()),
                     new AccessProperties(AccessProperties.Authentication.REQUIRED, null, null, false, null, null, 10),
                     new KeyRecoveryProperties(""),
                     new MockEnvironment(),

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.apikey.ApiKeyCommand;
 import io.holdfast.apikey.ApiKeyHash;
 import io.holdfast.apikey.ApiKeyId;
+import io.holdfast.apikey.ApiKeyMachine;
 import io.holdfast.apikey.ApiKeyPrimitive;
 import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.core.Access;
@@ -15,13 +16,11 @@ import io.holdfast.core.Request;
 import io.holdfast.web.AccessProperties;
 import io.holdfast.web.AccessProperties.Authentication;
 import io.holdfast.web.InMemoryCoordinationGroup;
-import io.holdfast.web.RandomIds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.FutureTask;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -34,7 +33,6 @@ import org.springframework.mock.env.MockEnvironment;
 @ExtendWith(OutputCaptureExtension.class)
 class BootstrapKeyTest {
 
-    private static final Pattern SHOWN = Pattern.compile("key=(hf_[0-9a-f]{16}_[A-Za-z0-9_-]{43})");
     private static final String GIVEN = "hf_0123456789abcdef_AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8";
     private static final String GIVEN_ID = "0123456789abcdef";
     private static final String CHANGED = GIVEN.replace(GIVEN_ID, "fedcba9876543210");
@@ -50,18 +48,19 @@ class BootstrapKeyTest {
     }
 
     @Test
-    void withoutAConfiguredKeyTheLeaderLogsANewOneOnce(CapturedOutput output) {
+    void withoutAConfiguredKeyTheLeaderCreatesNoneAndNamesTheSetting(CapturedOutput output) {
         consensus.lead();
+        var node = first(null);
 
-        assertThat(first(null).ensureKey()).isTrue();
-        assertThat(first(null).ensureKey()).isTrue();
+        assertThat(node.ensureKey()).isTrue();
+        assertThat(node.ensureKey()).isTrue();
 
-        var shown = SHOWN.matcher(output);
-        assertThat(shown.find()).isTrue();
-        var caller = authenticator().of(shown.group(1), "127.0.0.1");
-        assertThat(caller).isNotNull();
-        assertThat(caller.access().allows(AccessRole.ADMIN)).isTrue();
-        assertThat(shown.find()).as("it is printed once").isFalse();
+        assertThat(consensus.<ApiKeyMachine, Boolean>read(ApiKeyPrimitive.KEYS, (keys, _) -> keys.hasAdmin()))
+                .isFalse();
+        assertThat(output).containsOnlyOnce("holdfast.security.admin-key").doesNotContain("hf_");
+
+        first(GIVEN).ensureKey();
+        assertThat(isValid(GIVEN)).as("after following the advice").isTrue();
     }
 
     @Test
@@ -70,7 +69,8 @@ class BootstrapKeyTest {
 
         assertThat(first(GIVEN).ensureKey()).isTrue();
 
-        assertThat(authenticator().of(GIVEN, "127.0.0.1")).isNotNull();
+        assertThat(authenticator().of(GIVEN, "127.0.0.1").access().allows(AccessRole.ADMIN))
+                .isTrue();
         assertThat(output).doesNotContain("hf_");
     }
 
@@ -94,12 +94,10 @@ class BootstrapKeyTest {
     }
 
     @Test
-    void aFollowerCreatesNoKey(CapturedOutput output) {
+    void aFollowerCreatesNoKey() {
         consensus.follow(InMemoryCoordinationGroup.N2);
 
-        assertThat(first(null).ensureKey()).isFalse();
-
-        assertThat(output).doesNotContain("hf_");
+        assertThat(first(GIVEN).ensureKey()).isFalse();
     }
 
     @Test
@@ -170,16 +168,17 @@ class BootstrapKeyTest {
     }
 
     @Test
-    void withoutAConfiguredKeyARunningLeaderReplacesAnExpiredOne(CapturedOutput output) {
+    void withoutAConfiguredKeyARunningLeaderReportsAnExpiredOne(CapturedOutput output) {
         consensus.lead();
         createExpiringAdmin();
         var running = first(null);
         running.ensureKey();
+        assertThat(output).doesNotContain("no admin key");
         consensus.pass(2_000);
 
         assertThat(running.ensureKey()).isTrue();
 
-        assertThat(output).containsPattern(SHOWN);
+        assertThat(output).contains("no admin key").doesNotContain("hf_");
     }
 
     @Test
@@ -228,11 +227,6 @@ class BootstrapKeyTest {
         var access = new AccessProperties(Authentication.REQUIRED, null, null, false, given, null, 10);
         var environment = new MockEnvironment().withProperty("holdfast.node.data-dir", directory.toString());
         return new BootstrapKey(
-                consensus,
-                new ApiKeyGenerator(new RandomIds()),
-                access,
-                new KeyRecoveryProperties(replaced),
-                environment,
-                new PeriodicScheduler());
+                consensus, access, new KeyRecoveryProperties(replaced), environment, new PeriodicScheduler());
     }
 }
