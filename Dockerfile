@@ -29,7 +29,7 @@ RUN groupadd --gid 10001 holdfast \
     && useradd --uid 10001 --gid holdfast --no-create-home --home-dir /holdfast --shell /usr/sbin/nologin holdfast \
     && mkdir /data \
     && chown holdfast:root /data \
-    && chmod 775 /data
+    && chmod 770 /data
 WORKDIR /holdfast
 COPY --from=build /build/layers/dependencies/ ./
 COPY --from=build /build/layers/spring-boot-loader/ ./

@@ -244,7 +244,7 @@ class KubernetesFilesTest {
 
         assertThat(image)
                 .as("on OpenShift the namespace decides about the user")
-                .contains(user.isThere() ? "USER " + user.text() + ":" : "chmod 775 /data")
+                .contains(user.isThere() ? "USER " + user.text() + ":" : "chmod 770 /data")
                 .contains("EXPOSE " + renderedManifests.port("http") + " " + renderedManifests.port("raft"));
         assertThat(mounts).containsExactlyInAnyOrder("/data", "/tmp");
         assertThat(renderedManifests

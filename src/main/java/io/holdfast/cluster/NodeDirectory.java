@@ -1,10 +1,10 @@
 package io.holdfast.cluster;
 
 import io.holdfast.core.NodeFiles;
+import io.holdfast.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import org.springframework.core.env.Environment;
 
 /** Locates the data directory of this node for components that start before the node itself. */
@@ -12,6 +12,8 @@ public final class NodeDirectory {
 
     /** The default of {@code holdfast.node.id}. */
     public static final String DEFAULT_NODE = "n1";
+
+    private static final String SUBDIRECTORIES = "{raft,audit,quarantine*,snapshot-copies,restore-unpacked}";
 
     private NodeDirectory() {}
 
@@ -27,13 +29,19 @@ public final class NodeDirectory {
         return Path.of("data", node);
     }
 
-    /** Creates a directory and its missing parents, accessible only to their owner and group. Existing ones are unchanged. */
+    /**
+     * Creates a data directory unless it exists, and keeps other users out. Its subdirectories are private too, because it may
+     * be shared, or belong to another user.
+     */
     public static void create(Path directory) throws IOException {
-        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxrwx---")));
-        } else {
-            Files.createDirectories(directory);
+        PrivateFiles.createDirectories(directory);
+        try (var entries = Files.newDirectoryStream(directory, SUBDIRECTORIES)) {
+            for (var entry : entries) {
+                PrivateFiles.restrict(entry);
+            }
+        }
+        if (!PrivateFiles.isShared(directory)) {
+            PrivateFiles.restrict(directory);
         }
     }
 

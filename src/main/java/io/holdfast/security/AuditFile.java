@@ -1,9 +1,9 @@
 package io.holdfast.security;
 
-import io.holdfast.cluster.NodeDirectory;
 import io.holdfast.core.Limit;
 import io.holdfast.core.UsageReport;
 import io.holdfast.core.UsageSource;
+import io.holdfast.files.PrivateFiles;
 import io.holdfast.web.Sha256;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -73,10 +73,12 @@ final class AuditFile implements AutoCloseable, UsageSource {
 
     /** Opens the file at its end, after truncating a torn line. */
     private FileChannel open() throws IOException {
-        NodeDirectory.create(directory);
+        PrivateFiles.createDirectories(directory);
         var opened =
                 FileChannel.open(file(), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         try {
+            // The directory may be a shared one, such as /var/log.
+            PrivateFiles.restrict(file());
             fileKey = Files.readAttributes(file(), BasicFileAttributes.class).fileKey();
             opened.truncate(startOfLine(opened, opened.size()));
             return opened.position(opened.size());

@@ -1,6 +1,7 @@
 package io.holdfast.store;
 
 import io.holdfast.core.NodeFiles;
+import io.holdfast.files.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -77,7 +78,7 @@ public final class Quarantine {
         var directory = dataDir.resolve(DIRECTORY).resolve(name(now, cause));
         var target = directory.resolve(dataDir.relativize(groupDirectory));
         try {
-            Files.createDirectories(Objects.requireNonNull(target.getParent()));
+            PrivateFiles.createDirectories(Objects.requireNonNull(target.getParent()));
             copy(dataDir.resolve(NodeFiles.IDENTITY), directory);
             for (var file : files) {
                 copy(file, directory);
@@ -121,7 +122,8 @@ public final class Quarantine {
             }
             var name = name(Files.getLastModifiedTime(earlier).toInstant(), OUTDATED);
             AtomicFile.move(
-                    earlier, Files.createDirectories(dataDir.resolve(DIRECTORY)).resolve(name));
+                    earlier,
+                    PrivateFiles.createDirectories(dataDir.resolve(DIRECTORY)).resolve(name));
         }
     }
 
@@ -129,14 +131,15 @@ public final class Quarantine {
         moveData(pending);
         var name = pending.getFileName().toString().substring(PENDING.length());
         AtomicFile.move(
-                pending, Files.createDirectories(dataDir.resolve(DIRECTORY)).resolve(name));
+                pending,
+                PrivateFiles.createDirectories(dataDir.resolve(DIRECTORY)).resolve(name));
         FileTree.forceFile(dataDir);
     }
 
     /** Moves the groups and the identity to a directory, which is created first; may be repeated after a crash. */
     private void moveData(Path directory) {
         try {
-            Files.createDirectories(directory);
+            PrivateFiles.createDirectories(directory);
             AtomicFile.forceDirectoryOf(directory);
             for (var file : files()) {
                 AtomicFile.move(file, directory.resolve(file.getFileName().toString()));

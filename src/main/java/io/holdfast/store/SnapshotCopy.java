@@ -1,5 +1,6 @@
 package io.holdfast.store;
 
+import io.holdfast.files.PrivateFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,7 +37,7 @@ public final class SnapshotCopy implements Closeable {
     /** Copies a snapshot to a directory that does not exist yet. */
     public static SnapshotCopy of(Path snapshot, Path directory) throws IOException {
         try {
-            Files.createDirectories(directory);
+            PrivateFiles.createDirectories(directory);
             StoreFiles.linkOrCopy(snapshot, directory.resolve(SNAPSHOT));
             var stores = StoreFiles.of(snapshot);
             if (Files.isDirectory(stores)) {

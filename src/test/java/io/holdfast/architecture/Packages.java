@@ -83,10 +83,11 @@ final class Packages {
             Map.entry(SESSION, Set.of("core")),
             Map.entry("replica", Set.of("core", SESSION)),
             Map.entry("wire", Set.of("core", SESSION, "replica")),
-            Map.entry("store", Set.of("core")),
+            Map.entry("files", Set.of()),
+            Map.entry("store", Set.of("core", "files")),
             Map.entry("concurrent", Set.of()),
             Map.entry("diagnosis", Set.of("core")),
-            Map.entry("cluster", Set.of("core", "concurrent", "diagnosis")),
+            Map.entry("cluster", Set.of("core", "concurrent", "diagnosis", "files")),
             Map.entry("placement", Set.of()),
             Map.entry("tls", Set.of()),
             Map.entry("redis", Set.of()),
@@ -176,7 +177,7 @@ final class Packages {
         var declared = declaredImports(folder);
         return declared == null || !declared.contains("cluster")
                 ? declared
-                : Stream.concat(declared.stream(), Stream.of("concurrent", "diagnosis"))
+                : Stream.concat(declared.stream(), Stream.of("concurrent", "diagnosis", "files"))
                         .collect(Collectors.toSet());
     }
 

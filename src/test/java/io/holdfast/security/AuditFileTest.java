@@ -7,12 +7,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,6 +41,19 @@ class AuditFileTest {
         assertThat(lines.get(1))
                 .startsWith("{\"previous\":\"" + AuditFile.hash(lines.get(0) + "\n") + "\",\"number\":2,");
         assertThat(verify("audit.jsonl").exit()).isZero();
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void theFileIsPrivateInASharedDirectory() throws Exception {
+        var shared = PosixFilePermissions.fromString("rwxr-xr-x");
+        Files.setPosixFilePermissions(directory, shared);
+
+        write(1);
+
+        assertThat(Files.getPosixFilePermissions(directory)).isEqualTo(shared);
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("audit.jsonl"))))
+                .endsWith("---");
     }
 
     @Test

@@ -1,0 +1,5 @@
+/** The permissions of files. */
+@NullMarked
+package io.holdfast.files;
+
+import org.jspecify.annotations.NullMarked;
