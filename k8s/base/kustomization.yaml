@@ -20,7 +20,7 @@ configMapGenerator:
       - HOLDFAST_CLUSTER_DISCOVER=holdfast-3.holdfast-peers:7080,holdfast-4.holdfast-peers:7080
       # External clients cannot follow a redirect to a pod, so followers forward requests instead.
       - HOLDFAST_ROUTING=forward
-      # Authentication is off because the network policy restricts access; the overlay "secure" turns it on.
+      # Every client that the network policy admits has full access, unless the component "secure" turns authentication on.
       - HOLDFAST_SECURITY_TRUSTED_NETWORK=true
 
 # The image that the top-level Dockerfile builds: put your registry's name here, or in an overlay.

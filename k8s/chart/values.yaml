@@ -88,9 +88,10 @@ networkPolicy:
   # - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: billing}}
   clients: []
 
-# API keys and TLS, from existing secrets (docs/operate/security.md). Changing "enabled" requires stopping all nodes.
+# API keys and TLS, from two secrets (k8s/README.md, "Keys and TLS")
 secure:
-  enabled: false
+  # Required. With false, every client that reaches a node has full access. Changing it requires stopping all nodes.
+  enabled: null
   # Must contain cluster-secret and admin-key
   keysSecret: holdfast-keys
   # Must contain tls.crt, tls.key and ca.crt

@@ -9,6 +9,11 @@
 {{- $imports := list "file:/etc/holdfast/topology/node.properties" $settings.SPRING_CONFIG_IMPORT }}
 {{- $_ := set $settings "SPRING_CONFIG_IMPORT" (compact $imports | join ",") }}
 {{- end }}
+{{- if ne (get $settings "HOLDFAST_SECURITY_AUTHENTICATION" | lower) "required" }}
+{{- $hosts := list $settings.HOLDFAST_SECURITY_ALLOWED_HOSTS }}
+{{- range list .Values.ingress .Values.gateway }}{{ if .enabled }}{{ $hosts = append $hosts .host }}{{ end }}{{ end }}
+{{- with compact $hosts | uniq }}{{ $_ := set $settings "HOLDFAST_SECURITY_ALLOWED_HOSTS" (join "," .) }}{{ end }}
+{{- end }}
 {{- toYaml $settings }}
 {{- end }}
 

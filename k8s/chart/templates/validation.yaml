@@ -1,4 +1,9 @@
 {{- /* Rejects combinations of values that the schema cannot explain. Renders nothing. */}}
+{{- /* Any default would change some releases unnoticed, because "helm template" cannot tell a new one from a running one. */}}
+{{- if not (kindIs "bool" .Values.secure.enabled) }}
+{{- fail "secure.enabled is not set: set it to true to require API keys and TLS, or to false to give full access to every client that reaches a node. If the release already runs without it, set false, and see k8s/README.md, \"Securing a running cluster\"" }}
+{{- end }}
+
 {{- if lt (int .Values.replicas) (int .Values.founders) }}
 {{- fail (printf "replicas is %v, but %v pods form the cluster: raise replicas, or set founders before the first start" .Values.replicas .Values.founders) }}
 {{- end }}

@@ -1,4 +1,4 @@
-# Keys and TLS, from two secrets that you create and keep out of the repository (see k8s/README.md, "Keys and TLS").
+# Keys and TLS, from two secrets that k8s/create-secrets generates (see k8s/README.md, "Keys and TLS").
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 

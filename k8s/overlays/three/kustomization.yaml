@@ -1,4 +1,4 @@
-# Three nodes in a dedicated namespace; the cluster tolerates the loss of one.
+# Three nodes without authentication, in a dedicated namespace; the cluster tolerates the loss of one. "secure" adds keys.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 

@@ -11,15 +11,20 @@ data:
       -o "$body" -w '%{http_code}\n' "$@"
     cat "$body"
     rm "$body"
+  # Takes the scheme, and options of curl.
   traffic: |
-    post() { # idempotency key, path, body
-      sh /scripts/request -H "Idempotency-Key: $1" --json "$3" "http://holdfast:8080/api/v1/$2" | sed -n 1p
+    api=$1://holdfast:8080/api/v1
+    shift
+    post() { # idempotency key, path, body, options
+      key=$1 path=$2 body=$3
+      shift 3
+      sh /scripts/request "$@" -H "Idempotency-Key: $key" --json "$body" "$api/$path" | sed -n 1p
     }
     round=0
     until [ -e /tmp/stop ]; do
       round=$((round + 1))
-      echo "$(post "traffic-message-$round" queues/traffic/messages "{\"round\":$round}")" \
-        "$(post "traffic-acquire-$round" locks/payroll/acquire '{"owner":"second"}')"
+      echo "$(post "traffic-message-$round" queues/traffic/messages "{\"round\":$round}" "$@")" \
+        "$(post "traffic-acquire-$round" locks/payroll/acquire '{"owner":"second"}' "$@")"
       sleep 0.5
     done
     rm /tmp/stop

@@ -3,6 +3,7 @@ package io.holdfast.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.testing.Yaml;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -18,12 +19,16 @@ final class ClientPod {
     private String scheme = "http";
     private String credentials = "";
 
+    /** Uses TLS and the admin key if the test has created them. */
     ClientPod(OperatorShell shell) {
         this.shell = shell;
         shell.run("""
                 kubectl create -n holdfast -f kubernetes/client.yaml
                 kubectl wait -n holdfast --for=condition=Ready pod/client --timeout=5m
                 """);
+        if (Files.exists(shell.directory().resolve("certs"))) {
+            useTlsAndTheAdminKey();
+        }
         send("PUT", "queues/traffic", "{}");
         send("PUT", "queues/stored", "{}");
         send("POST", "queues/stored/messages", "{}");
@@ -49,9 +54,9 @@ final class ClientPod {
 
     /** Asserts that during the action every message is stored exactly once, and no other owner acquires the lock. */
     void underTraffic(Runnable action) {
-        shell.run(
-                EXEC
-                        + "sh -c 'sh /scripts/traffic >/tmp/statuses 2>/tmp/errors & until [ -s /tmp/statuses ]; do sleep 0.2; done'");
+        shell.run(EXEC
+                + "sh -c 'sh /scripts/traffic \"$@\" >/tmp/statuses 2>/tmp/errors & until [ -s /tmp/statuses ]; do sleep 0.2; done'"
+                + " sh %s %s".formatted(scheme, credentials));
         action.run();
         var rounds = shell.run(
                         EXEC + "sh -c 'touch /tmp/stop; while [ -e /tmp/stop ]; do sleep 0.2; done; cat /tmp/statuses'")

@@ -22,7 +22,7 @@ class DriftCheckIT extends OnKubernetes {
 
     @Test
     void overlayProceduresRefuseAChangeUntilItIsRecorded() throws IOException {
-        var resize = withoutWaits(Procedure.RESIZE).replace("three", "five");
+        var resize = withoutWaits(Procedure.RESIZE).replace("secure", "five");
         var secure = withoutWaits(Procedure.SECURE).replace("three", "five");
         atEnd(Procedure.DELETE_POLICY.text());
         edit("k8s/base/statefulset.yaml", "cpu: 100m", "cpu: 9999");
@@ -51,7 +51,7 @@ class DriftCheckIT extends OnKubernetes {
         var resize = withoutWaits(Procedure.HELM_RESIZE);
         var secure = withoutWaits(Procedure.HELM_SECURE);
         // This setting remains in the values of a release whose security was turned off.
-        shell.run(INSTALL + "--set resources.requests.cpu=9999,settings.HOLDFAST_SECURITY_AUTHENTICATION=off");
+        shell.run(INSTALL_OPEN + "--set resources.requests.cpu=9999,settings.HOLDFAST_SECURITY_AUTHENTICATION=off");
         createSecretsAfterARefusal(secure);
 
         checkThatChangesAreRefused(resize, secure);
@@ -67,7 +67,7 @@ class DriftCheckIT extends OnKubernetes {
     void helmProceduresCheckWhatTheUpgradeWouldApply() throws IOException {
         var resize = withoutWaits(Procedure.HELM_RESIZE);
         var secure = withoutWaits(Procedure.HELM_SECURE);
-        shell.run(INSTALL + "--set resources.requests.cpu=9999");
+        shell.run(INSTALL_OPEN + "--set resources.requests.cpu=9999");
         createSecretsAfterARefusal(secure);
 
         // The failed upgrade changes the StatefulSet, but --reuse-values ignores its values.

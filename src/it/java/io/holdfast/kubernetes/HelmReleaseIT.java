@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Lane;
 import io.holdfast.testing.ProveOnly;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -18,11 +19,24 @@ class HelmReleaseIT extends OnKubernetes {
         awaitRollout();
         var claims = claims();
 
+        assertThat(shell.refusal(UPGRADE.replace("--reuse-values", "--set founders=1,replicas=1")))
+                .contains("secure.enabled is not set");
         shell.run(UPGRADE + "--set image.tag=latest");
         awaitRollout();
 
         assertThat(get("pod/holdfast-0", "{.spec.containers[0].image}")).isEqualTo("holdfast:latest");
         assertThat(claims()).isEqualTo(claims);
+        assertThat(List.of(
+                        "holdfast",
+                        "holdfast.holdfast",
+                        "holdfast.holdfast.svc",
+                        "holdfast.holdfast.svc.cluster.local",
+                        "holdfast-peers.holdfast",
+                        "holdfast-0.holdfast-peers.holdfast"))
+                .as("it stays open under each of its names")
+                .allMatch(name -> statusOf(name + ":8080/api/v1/cluster").equals("200"));
+        assertThat(statusOf("-H 'Host: other.holdfast' holdfast:8080/api/v1/cluster"))
+                .isEqualTo("403");
         assertThat(shell.refusal(UPGRADE + "--set replicas=2,secure.enabled=true"))
                 .contains("Securing a running cluster");
         assertThat(shell.refusal(UPGRADE + "--set storage.size=20Gi")).contains("A larger volume");

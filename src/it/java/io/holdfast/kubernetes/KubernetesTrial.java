@@ -13,14 +13,14 @@ class KubernetesTrial extends ProcedureSteps {
 
     @Test
     void helmOperationsUnderTrafficLoseNothing() {
-        shell.run(commandsIn(shell.run(Procedure.HELM_INSTALL)));
+        shell.run(Procedure.HELM_INSTALL);
+        awaitRollout();
         operate(new ClientPod(shell), Procedure.HELM_RESIZE, Procedure.HELM_SCALE_UP, Procedure.HELM_SCALE_DOWN);
     }
 
     @Test
     void helmSecuringAndReinstallingKeepTheData() {
-        shell.run(Procedure.HELM_INSTALL);
-        awaitRollout();
+        shell.run(commandsIn(shell.run(INSTALL_OPEN)));
         var client = new ClientPod(shell);
         secure(client, Procedure.HELM_SECURE);
 
@@ -93,7 +93,7 @@ class KubernetesTrial extends ProcedureSteps {
 
     @Test
     void founderWithALostVolumeNeverFormsASecondCluster() {
-        assertThat(shell.run(INSTALL + "--set founders=1,replicas=3")).contains("second cluster");
+        assertThat(shell.run(INSTALL_OPEN + "--set founders=1,replicas=3")).contains("second cluster");
         awaitRollout();
         var client = new ClientPod(shell);
         shell.run(Procedure.REPLACE_VOLUME.text().replace("holdfast-1", "holdfast-0"));
@@ -141,6 +141,8 @@ class KubernetesTrial extends ProcedureSteps {
         awaitRollout();
         var claims = claims();
 
+        assertThat(shell.refusal(apply)).contains("secure.enabled is not set");
+        apply = apply.replace("--set ", "--set secure.enabled=false,");
         assertThat(shell.run(apply)).contains("statefulset.apps/holdfast configured");
         edit("k8s/chart/Chart.yaml", "\nversion: ", "\nversion: 1");
         shell.run(apply);
@@ -154,7 +156,7 @@ class KubernetesTrial extends ProcedureSteps {
         assumeTrue(!zones.isEmpty(), "no machine has a zone: set the label topology.kubernetes.io/zone");
         write("values.yaml", Procedure.ZONE_VALUES.text() + Procedure.DATA_NODE_VALUES.text());
         atEnd(Procedure.HELM_UNINSTALL.text());
-        shell.run(INSTALL + "-f values.yaml --set topology.fromApi=true,serviceAccount.create=true");
+        shell.run(INSTALL_OPEN + "-f values.yaml --set topology.fromApi=true,serviceAccount.create=true");
         awaitRollout();
 
         var client = new ClientPod(shell);
@@ -165,7 +167,7 @@ class KubernetesTrial extends ProcedureSteps {
 
     @Test
     void expansionOfAClaimIsAccepted() {
-        shell.run(INSTALL + "--set founders=1,replicas=1");
+        shell.run(INSTALL_OPEN + "--set founders=1,replicas=1");
         awaitRollout();
         var storageClass = get("pvc/data-holdfast-0", "{.spec.storageClassName}");
         assumeTrue(

@@ -28,6 +28,7 @@ abstract class OnKubernetes {
     static final String UPGRADE = "helm upgrade holdfast k8s/chart -n holdfast --reuse-values ";
     static final String INSTALL =
             "helm install holdfast k8s/chart -n holdfast --create-namespace --set image.tag=latest ";
+    static final String INSTALL_OPEN = INSTALL + "--set secure.enabled=false ";
     static final String INSTALL_RELEASED =
             "helm install holdfast released/chart -n holdfast --create-namespace --set image.tag=release ";
     static final String FIND_INSTALLATION =
@@ -103,6 +104,12 @@ abstract class OnKubernetes {
 
     String get(String objects, String jsonPath) {
         return shell.run("kubectl get -n holdfast " + objects + " -o jsonpath='" + jsonPath + "'");
+    }
+
+    /** The status of a request that {@code curl} sends with these arguments from the first pod. */
+    String statusOf(String arguments) {
+        return shell.run("kubectl exec -n holdfast holdfast-0 -- curl -s --retry 10 --retry-all-errors -o /dev/null"
+                + " -w '%{http_code}' " + arguments);
     }
 
     /** Identifies each claim; the result changes if one is replaced or marked for deletion. */

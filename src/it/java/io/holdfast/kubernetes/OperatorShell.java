@@ -32,10 +32,10 @@ record OperatorShell(Path directory) {
             if (: </dev/tcp/127.0.0.1/8080) 2>/dev/null; then echo 'port 8080 is in use' >&2; exit 1; fi
             """;
 
-    /** Runs a procedure with the image that the cluster already has, instead of publishing one. */
+    /** Runs a procedure after the variables that it needs, and with the image that the cluster already has. */
     String run(Procedure procedure) {
-        return run(procedure
-                .text()
+        var text = procedure.text();
+        return run((text.contains("$HOLDFAST_URL") ? Procedure.VARIABLES.text() + text : text)
                 .replaceAll("(?m)^(docker build|cd k8s/base && kustomize edit) .*\\n", "")
                 .replace("registry.example/holdfast,image.tag=0.1.0", "holdfast,image.tag=latest"));
     }

@@ -28,14 +28,29 @@ class OverlayProceduresIT extends ProcedureSteps {
         operate(client, Procedure.RESIZE, Procedure.SCALE_UP, Procedure.SCALE_DOWN);
         checkThatNoApplyStopsANode();
         removeFourthNode(client);
-        secure(client, Procedure.SECURE);
         monitor();
         uninstall();
     }
 
+    @Test
+    @ProveOnly
+    void securingAnOpenClusterKeepsTheData() {
+        atEnd(Procedure.DELETE_POLICY.text());
+        shell.run("kubectl apply -k k8s/overlays/three");
+        awaitRollout();
+
+        secure(new ClientPod(shell), Procedure.SECURE);
+    }
+
     private void install() {
         atEnd(Procedure.DELETE_POLICY.text());
-        assertThat(shell.run(Procedure.INSTALL)).contains("\"leader\":\"holdfast-");
+        shell.run(Procedure.INSTALL);
+        assertThat(shell.run(Procedure.CHECK_LEADER)).containsPattern("holdfast-\\d leads");
+        assertThat(statusOf("-k https://holdfast:8080/api/v1/backup")).isEqualTo("401");
+
+        var versions = get("secrets", "{..resourceVersion}");
+        shell.run(Procedure.CREATE_SECRETS);
+        assertThat(get("secrets", "{..resourceVersion}")).isEqualTo(versions);
     }
 
     private void checkOwnOverlay() throws IOException {
@@ -47,7 +62,7 @@ class OverlayProceduresIT extends ProcedureSteps {
 
     /** The manifest has followed the scaling, and a resize refuses one that has not. */
     private void checkThatNoApplyStopsANode() throws IOException {
-        shell.run("kubectl diff -k k8s/overlays/three");
+        shell.run("kubectl diff -k k8s/overlays/secure");
         edit("k8s/base/statefulset.yaml", "replicas: 4", "replicas: 3");
         assertThat(shell.refusal(Procedure.RESIZE.text())).contains("replicas: 3");
         assertThat(get("statefulset/holdfast", "{.spec.replicas}")).isEqualTo("4");
@@ -55,7 +70,7 @@ class OverlayProceduresIT extends ProcedureSteps {
 
     /** The page says to proceed one node at a time, down to three. */
     private void removeFourthNode(ClientPod client) {
-        shell.run((Procedure.REMOVE_NODE.text() + Procedure.SCALE_DOWN.text())
+        shell.run((Procedure.VARIABLES.text() + Procedure.REMOVE_NODE.text() + Procedure.SCALE_DOWN.text())
                 .replace("holdfast-4", "holdfast-3")
                 .replaceAll("(?<=replicas=|replicas: )4", "3"));
         assertThat(nodes(client, "standing")).filteredOn("VOTER"::equals).hasSize(3);

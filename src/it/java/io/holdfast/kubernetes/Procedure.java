@@ -9,8 +9,10 @@ import java.util.regex.Pattern;
 
 /** Consecutive code blocks of {@code k8s/README.md}, identified by their heading and their position below it. */
 public enum Procedure {
-    INSTALL("Holdfast on Kubernetes", 0, 4),
-    OWN_OVERLAY("Holdfast on Kubernetes", 4),
+    INSTALL("Holdfast on Kubernetes", 0, 2),
+    VARIABLES("Holdfast on Kubernetes", 2),
+    CHECK_LEADER("Holdfast on Kubernetes", 3, 2),
+    OWN_OVERLAY("Other overlays", 0),
     HELM_INSTALL("With Helm", 0),
     ZONE_VALUES("Zones and regions", 0),
     DATA_NODE_VALUES("Data nodes", 0),
@@ -24,9 +26,9 @@ public enum Procedure {
     REMOVE_NODE("Fewer nodes", 0),
     SCALE_DOWN("Fewer nodes", 1),
     HELM_SCALE_DOWN("Fewer nodes", 2),
-    CREATE_SECRETS("Keys and TLS", 0, 2),
-    SECURE("Securing a running cluster", 0),
-    HELM_SECURE("Securing a running cluster", 1),
+    CREATE_SECRETS("Securing a running cluster", 0),
+    SECURE("Securing a running cluster", 1),
+    HELM_SECURE("Securing a running cluster", 2),
     MONITORING_KEY("Monitoring", 0),
     DASHBOARD("Monitoring", 1),
     UNINSTALL("Uninstalling", 0),

@@ -115,6 +115,31 @@ class HelmChartTest {
                 .hasMessageContaining(named);
     }
 
+    /** Without access to the cluster, as with GitOps, a new release cannot be told from one that runs without keys. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void releaseMustChooseWhetherItRequiresKeys(boolean isUpgrade) {
+        HELM.isNeeded();
+
+        assertThatThrownBy(() -> HELM.run("template", CHART.toString(), "--is-upgrade=" + isUpgrade))
+                .hasMessageContaining("secure.enabled is not set");
+    }
+
+    @Test
+    void openNodesServeTheHostsOfTheIngressAndTheGateway() {
+        HELM.isNeeded();
+        var objects = new RenderedManifests(
+                "chart",
+                chart(
+                        "publishWithoutAuthentication=true,ingress.enabled=true,ingress.host=a.example,gateway.enabled=true,"
+                                + "gateway.host=b.example,settings.HOLDFAST_SECURITY_ALLOWED_HOSTS=own.example"));
+
+        assertThat(objects.environment("HOLDFAST_SECURITY_ALLOWED_HOSTS")
+                        .at("value")
+                        .text())
+                .isEqualTo("own.example,a.example,b.example");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"requests.memory=2Gi", "limits.memory=512Mi"})
     void oneMemoryValueSetsBothRequestAndLimit(String value) {
@@ -162,8 +187,14 @@ class HelmChartTest {
     }
 
     private static List<Yaml> chart(String values) {
-        return Yaml.parse(
-                HELM.run("template", "holdfast", CHART.toString(), "--namespace", "holdfast", "--set", values));
+        return Yaml.parse(HELM.run(
+                "template",
+                "holdfast",
+                CHART.toString(),
+                "--namespace",
+                "holdfast",
+                "--set",
+                "secure.enabled=false," + values));
     }
 
     /** Copies the settings from their ConfigMap to the pod template, where the chart has them. */

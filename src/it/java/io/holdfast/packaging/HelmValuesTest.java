@@ -28,6 +28,8 @@ class HelmValuesTest {
     private static final Path VALUES = Path.of("src", "test", "resources", "chart");
     private static final String CUSTOM = VALUES.resolve("custom-values.yaml").toString();
 
+    private static final String OPEN = "--set=secure.enabled=false";
+
     private static RenderedManifests custom;
 
     @TempDir
@@ -121,7 +123,7 @@ class HelmValuesTest {
     /** A variable takes precedence over a file, even if it is empty. */
     @Test
     void podLabelsDoNotHideAZoneOrRegionFromAnotherSource() {
-        var fixedRegion = render(HelmChartTest.CHART, "--set", "settings.HOLDFAST_NODE_REGION=eu");
+        var fixedRegion = render(HelmChartTest.CHART, OPEN, "--set", "settings.HOLDFAST_NODE_REGION=eu");
 
         assertThat(fixedRegion.container().at("env").text())
                 .contains("topology.kubernetes.io/zone")
@@ -144,6 +146,7 @@ class HelmValuesTest {
     void eachVariableIsSetOnceAndSettingsAreNotExpanded() {
         var nodes = render(
                 HelmChartTest.CHART,
+                OPEN,
                 "--set",
                 "settings.A=$(B),settings.TZ=CET,extraEnv[0].name=TZ,extraEnv[0].value=UTC",
                 "--set",
@@ -180,7 +183,8 @@ class HelmValuesTest {
             backup.enabled=true,backup.upload.destination=s3://bucket | must be REMOTE:PATH
             """)
     void uploadThatCannotWorkIsRefused(String values, String remedy) {
-        assertThatThrownBy(() -> render(HelmChartTest.CHART, "--set", values)).hasMessageContaining(remedy);
+        assertThatThrownBy(() -> render(HelmChartTest.CHART, OPEN, "--set", values))
+                .hasMessageContaining(remedy);
     }
 
     @Test
@@ -257,7 +261,10 @@ class HelmValuesTest {
                 dependencies: [{name: holdfast, version: "*", condition: holdfast.enabled}]
                 """);
 
-        var enabled = render(folder, "--set", "holdfast.enabled=true,holdfast.networkPolicy.enabled=false");
+        var enabled = render(
+                folder,
+                "--set",
+                "holdfast.enabled=true,holdfast.secure.enabled=true,holdfast.networkPolicy.enabled=false");
 
         assertThat(enabled.container().at("image").text())
                 .isEqualTo("holdfast:"
@@ -271,26 +278,25 @@ class HelmValuesTest {
 
     /** "helm template" omits the notes, so a copy of the chart renders them as an object. */
     @Test
-    void notesShowTheAddressAndWarnOfAnOpenCluster() throws IOException {
+    void notesShowTheAddressAndTheNextSteps() throws IOException {
         var chart = copyChart(folder);
         Files.writeString(chart.resolve("templates/notes.yaml"), """
                 kind: Notes
                 text: {{ include "holdfast/templates/NOTES.txt" . | toJson }}
                 """);
 
-        assertThat(render(chart, "--kube-version", "1.34.0")
+        assertThat(render(chart, OPEN, "--kube-version", "1.34.0")
                         .all("Notes")
                         .getFirst()
                         .at("text")
                         .text())
-                .contains("http://holdfast.shop.svc:8080", "authentication is off", "topology.fromApi");
+                .contains("http://holdfast.shop.svc:8080", "topology.fromApi");
         assertThat(render(chart, "--values", CUSTOM)
                         .all("Notes")
                         .getFirst()
                         .at("text")
                         .text())
-                .contains("https://locks.shop.svc:443", "keys create prometheus metrics")
-                .doesNotContain("authentication is off");
+                .contains("https://locks.shop.svc:443", "keys create prometheus metrics");
     }
 
     private static Path copyChart(Path parent) throws IOException {

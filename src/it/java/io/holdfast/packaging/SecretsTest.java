@@ -1,5 +1,6 @@
 package io.holdfast.packaging;
 
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Launcher;
@@ -28,18 +29,18 @@ class SecretsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Path COMPOSE = Path.of("docker", "docker-compose.secure.yml");
+    private static final Path SCRIPT = Path.of("k8s", "create-secrets");
 
     @TempDir
     private Path home;
 
     @Test
     void onlyContainersCanReadTheirSecrets() throws Exception {
-        run(
-                Files.readAllLines(COMPOSE).stream()
-                        .filter(line -> line.startsWith("#   "))
-                        .map(line -> line.substring(4))
-                        .toList(),
-                "docker ");
+        run(Files.readAllLines(COMPOSE).stream()
+                .filter(line -> line.startsWith("#   "))
+                .map(line -> line.substring(4))
+                .takeWhile(line -> !line.startsWith("docker "))
+                .toList());
         var folder = home.resolve("docker").resolve("secrets");
         var wanted = Yaml.parse(Files.readString(COMPOSE)).getFirst().at("secrets").asMap().values().stream()
                 .map(secret -> new Yaml(secret).at("file").text())
@@ -58,8 +59,13 @@ class SecretsTest {
     }
 
     @Test
-    void certificateCoversAllPodAndServiceNames() throws Exception {
-        run(Procedure.CREATE_SECRETS.text().lines().toList(), "kubectl ");
+    void kubernetesGetsKeysAndACertificateForAllPodAndServiceNames() throws Exception {
+        Files.copy(SCRIPT, Files.createDirectory(home.resolve("k8s")).resolve(SCRIPT.getFileName()), COPY_ATTRIBUTES);
+        run(List.of(
+                "kubectl() { case $* in *env-file*) cat >keys ;; esac; }",
+                "export -f kubectl",
+                Procedure.CREATE_SECRETS.text()));
+        assertThat(home.resolve("keys")).content().matches("cluster-secret=\\p{XDigit}{64}\nadmin-key=hf_\\S{60}\n");
         X509Certificate certificate;
         try (InputStream file = Files.newInputStream(home.resolve("certs").resolve("node.pem"))) {
             certificate =
@@ -80,9 +86,7 @@ class SecretsTest {
                         "holdfast-8.holdfast-peers");
     }
 
-    private void run(List<String> lines, String end) throws IOException {
-        List<String> commands =
-                lines.stream().takeWhile(line -> !line.startsWith(end)).toList();
+    private void run(List<String> commands) throws IOException {
         assertThat(commands).hasSizeGreaterThan(1);
 
         var outcome = new Launcher(home)

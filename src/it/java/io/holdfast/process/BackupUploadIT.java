@@ -55,7 +55,7 @@ class BackupUploadIT {
         var helm = new Tool("helm");
         helm.isNeeded();
         new Tool("rclone").isNeeded();
-        var values = "backup.enabled=true,backup.upload.destination=" + DESTINATION;
+        var values = "secure.enabled=false,backup.enabled=true,backup.upload.destination=" + DESTINATION;
         for (var object :
                 Yaml.parse(helm.run("template", "k8s/chart", "-s", "templates/backup.yaml", "--set", values))) {
             var kind = object.at("kind").text();
