@@ -7,6 +7,7 @@ import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Primitive;
 import io.holdfast.core.Scope;
+import io.holdfast.files.PrivateFiles;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.NodeSetup;
@@ -27,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 import org.apache.ratis.protocol.RaftPeer;
 import org.jspecify.annotations.Nullable;
@@ -221,7 +223,7 @@ public final class ClusterRestore {
         if (!target.startsWith(staged)) {
             throw new DamagedArchiveException("it contains the unexpected file " + name);
         }
-        Files.createDirectories(target.getParent());
+        PrivateFiles.createDirectories(Objects.requireNonNull(target.getParent()));
         Files.copy(content, target);
     }
 

@@ -2,6 +2,7 @@ package io.holdfast.raft.storage;
 
 import io.holdfast.cluster.NodeDirectory;
 import io.holdfast.core.NodeFiles;
+import io.holdfast.files.PrivateFiles;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.store.AtomicFile;
 import io.holdfast.store.DataAccess;
@@ -70,7 +71,7 @@ public final class DataDirectory {
         try {
             NodeDirectory.create(root);
             quarantine().complete();
-            Files.createDirectories(raft());
+            PrivateFiles.createDirectories(raft());
             DataAccess.check(root);
             var known = Identity.load(root);
             if (known == null || (known.clusterId().isEmpty() && !RestoreMark.isSame(known.birth(), mark))) {
@@ -174,7 +175,7 @@ public final class DataDirectory {
     public void deleteRestored() throws IOException {
         SnapshotCopy.deleteAll(restoreDirectory());
         SnapshotCopy.deleteAll(raft());
-        Files.createDirectories(raft());
+        PrivateFiles.createDirectories(raft());
         try (var files = Files.newDirectoryStream(root, DURABLE + "*")) {
             for (var file : files) {
                 Files.delete(file);

@@ -15,6 +15,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -80,10 +81,19 @@ public final class DataGroupMutation extends Mutation {
 
     /** The raw body. If its type is JSON, its strings have been checked for unpaired surrogates; see {@link JsonInput}. */
     public byte[] body() {
-        if (CrossSiteCheck.isJson(bufferedRequest.getContentType())) {
+        if (isJson(bufferedRequest.getContentType())) {
             json.checkText(bufferedRequest.body());
         }
         return bufferedRequest.body();
+    }
+
+    private static boolean isJson(@Nullable String type) {
+        if (type == null) {
+            return false;
+        }
+        int end = type.indexOf(';');
+        var essence = (end < 0 ? type : type.substring(0, end)).strip().toLowerCase(Locale.ROOT);
+        return essence.equals("application/json") || essence.endsWith("+json");
     }
 
     /** The body, read as JSON; see {@link JsonInput}. */

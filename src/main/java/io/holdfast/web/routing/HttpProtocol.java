@@ -50,6 +50,12 @@ public final class HttpProtocol extends Http11NioProtocol {
      */
     private static final int BUFFER_BYTES = 1_024;
 
+    /**
+     * Tomcat charges this, divided by its size, for each DATA frame that does not end its stream, and closes a connection
+     * whose charges outweigh its requests. By default, bodies of up to 12 bytes do.
+     */
+    private static final int DATA_OVERHEAD = 32;
+
     private final BooleanSupplier isSaturated;
     private final AtomicInteger serving = new AtomicInteger();
 
@@ -93,6 +99,9 @@ public final class HttpProtocol extends Http11NioProtocol {
             http2.setMaxConcurrentStreamExecution((int) http2.getMaxConcurrentStreams());
             // Tomcat closes a connection whose resets outweigh its requests. By default, four cancelled polls do.
             http2.setOverheadResetFactor(RESET_OVERHEAD);
+            http2.setOverheadDataThreshold(DATA_OVERHEAD);
+            // A proxy that adds or terminates TLS may keep the scheme of its client.
+            http2.setAllowSchemeMismatch(true);
             // Tomcat never releases a connection whose first ping fails.
             http2.setInitiatePingDisabled(true);
             http2.setDrainTimeout(DRAIN_TIMEOUT.toNanos());

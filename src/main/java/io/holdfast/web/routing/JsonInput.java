@@ -93,7 +93,6 @@ public final class JsonInput {
      * affect the others.
      */
     <T> T readParts(BufferedRequest bufferedRequest, ObjectReader reader) {
-        CrossSiteCheck.requireJson(bufferedRequest);
         var memory = RequestMemory.of(bufferedRequest);
         memory.reserve((long) COPIES * bufferedRequest.body().length);
         T value = read(bufferedRequest.body(), reader, memory);

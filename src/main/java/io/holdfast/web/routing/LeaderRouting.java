@@ -172,7 +172,7 @@ public final class LeaderRouting {
 
     /**
      * Whether to forward instead of redirecting. True if the client sent credentials (which a redirect would drop),
-     * requested forwarding or may not be able to reach the leader, or if the node is configured to forward.
+     * requested forwarding, is a web page or may not be able to reach the leader, or if the node is configured to forward.
      */
     private boolean forwards(HttpServletRequest request, ClusterNode leader) {
         if (request.getHeader(HttpHeaders.AUTHORIZATION) != null
@@ -184,6 +184,7 @@ public final class LeaderRouting {
         if (preference == null) {
             return properties.routing() == EdgeProperties.Mode.FORWARD
                     || ProxyHeaders.isProxied(request)
+                    || request.getHeader(HttpHeaders.ORIGIN) != null
                     || (isLoopback(leader.client().getHost()) && !isLoopback(request.getServerName()));
         }
         return "forward".equalsIgnoreCase(preference);

@@ -44,6 +44,11 @@ class HttpProtocolTest {
     private static final String HTTP2_PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
     private static final String HTTP2_EMPTY_SETTINGS = "\0\0\0\4\0\0\0\0\0";
 
+    /** The values of {@code :scheme} in the static table of HPACK. */
+    private static final char HTTP = '\206';
+
+    private static final char HTTPS = '\207';
+
     private final Tomcat tomcat = new Tomcat();
     private final AtomicInteger tasksStarted = new AtomicInteger();
     private final AtomicInteger tasksRunning = new AtomicInteger();
@@ -222,6 +227,34 @@ class HttpProtocolTest {
         }
     }
 
+    /** Spring's RestClient, for example, ends a stream with an empty frame. */
+    @Test
+    void http2ConnectionServesManySmallBodiesThatDoNotEndTheirStream() throws Exception {
+        start(() -> false);
+        try (var client = new Client()) {
+            client.send(HTTP2_PREFACE + HTTP2_EMPTY_SETTINGS);
+            for (int stream = 1; stream < 200; stream += 2) {
+                client.send(http2Headers(stream, HTTP) + http2Data(stream, "~", false) + http2Data(stream, "", true));
+
+                assertThat(client.in.lines().anyMatch(line -> line.endsWith("~")))
+                        .as("stream %d", stream)
+                        .isTrue();
+            }
+        }
+    }
+
+    @Test
+    void http2RequestWithAnotherSchemeThanItsConnectionIsServed() throws Exception {
+        start(() -> false);
+        try (var client = new Client()) {
+            client.send(HTTP2_PREFACE + HTTP2_EMPTY_SETTINGS + http2Headers(1, HTTPS) + http2Data(1, "proxied", true));
+            client.socket.setSoTimeout(30_000);
+
+            assertThat(client.in.lines().anyMatch(line -> line.endsWith("proxied")))
+                    .isTrue();
+        }
+    }
+
     private void start(BooleanSupplier isSaturated) throws LifecycleException {
         protocol = new HttpProtocol(isSaturated);
         protocol.setExecutor(this::startCounted);
@@ -254,8 +287,15 @@ class HttpProtocolTest {
 
     /** Returns the HEADERS and DATA frames of {@code POST http://n1/}. */
     private static String http2Request(int stream, String body) {
-        var headers = "\0\0\7\1\4\0\0\0%c\203\206\204\1\2n1".formatted(stream);
-        return headers + "\0\0%c\0\1\0\0\0%c%s".formatted(body.length(), stream, body);
+        return http2Headers(stream, HTTP) + http2Data(stream, body, true);
+    }
+
+    private static String http2Headers(int stream, char scheme) {
+        return "\0\0\7\1\4\0\0\0%c\203%c\204\1\2n1".formatted(stream, scheme);
+    }
+
+    private static String http2Data(int stream, String body, boolean isLast) {
+        return "\0\0%c\0%c\0\0\0%c%s".formatted(body.length(), isLast ? 1 : 0, stream, body);
     }
 
     /** Echoes the request body as one line. */

@@ -137,7 +137,13 @@ class LeaderRoutingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Holdfast-Routing, forward", "Authorization, Basic YTpi", "X-Api-Key, secret", "Cookie, session=1"})
+    @CsvSource({
+        "Holdfast-Routing, forward",
+        "Authorization, Basic YTpi",
+        "X-Api-Key, secret",
+        "Cookie, session=1",
+        "Origin, http://localhost:3000"
+    })
     void followerForwardsForClientsThatCannotFollowRedirects(String header, String value) throws Exception {
         consensus.follow(n2.clusterNode());
         n2.then(200, "{\"state\":\"HELD\"}");
