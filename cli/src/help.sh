@@ -39,7 +39,7 @@ Queues:
   holdfast queue consumers NAME            list the consumers of a queue on all nodes
   holdfast queue stats NAME                show the number of messages by state, and their size and age
   holdfast queue pause NAME [--group G] [--only send|receive] [--for 10m]
-                             pause sending and receiving, or only one of them; by default until the queue or group is resumed
+                             pause sending and receiving (of a subscription, receiving), or only one; by default until resumed
   holdfast queue resume NAME [--group G]   resume sending and receiving
   holdfast queue redrive NAME [REASON]     make dead messages ready again; REASON filters by prefix of reason or last failure
   holdfast queue retry NAME ID...          make exactly these dead messages ready again

@@ -54,23 +54,23 @@ queue_or_group() { # prints what a command with NAME and --group applies to
 }
 
 queue_pause() {
-  local body what time
+  local members what time
   parse_arguments "queue pause" queue "$@"
+  members=$(option_members for group)
   case $(option --only) in
-    '') body='"send":true,"receive":true' what="sending to and receiving from" ;;
-    send) body='"send":true' what="sending to" ;;
-    receive) body='"receive":true' what="receiving from" ;;
+    '') ;;
+    send | receive) members=",\"$(option --only)\":true$members" ;;
     *) misused "queue pause: --only must be send or receive, not '$(option --only)'" ;;
   esac
   time=$(option --for)
-  # The server reads a duration of 0 as unlimited.
   [[ $time != *0* || $time = *[1-9]* ]] || misused "queue pause: --for must be longer than 0; omit it to pause until resumed"
-  call POST "/queues/$(encoded "$NAME")/pause" "{$body$(option_members for group)}" 15
+  call POST "/queues/$(encoded "$NAME")/pause" "{${members#,}}" 15
   [ "$STATUS" = 200 ] || fail_request
-  local warning
-  warning=$(member warnings.0)
-  [ -z "$warning" ] || note "holdfast: warning: ${warning%; to stop only*}; to stop only the consumers, resume $(queue_or_group), \
-and pause it with --only receive"
+  case $(member sendingPaused),$(member receivingPaused) in
+    true,true) what="sending to and receiving from" ;;
+    true,*) what="sending to" ;;
+    *) what="receiving from" ;;
+  esac
   print_if_json || say "Paused $what $(queue_or_group)${time:+ for $time}."
 }
 

@@ -57,8 +57,11 @@ def test_one_group_is_paused_and_purged(queue: Queue) -> None:
 
 
 def test_mistaken_pattern_is_reported(client: Holdfast, name: str, caplog: pytest.LogCaptureFixture) -> None:
-    client.queue(name).create(topic=name, match=["orders.>"])
-    assert "orders.>" in caplog.text
+    with pytest.raises(HoldfastError, match="for one word"):
+        client.queue(name).create(topic=name, match=["orders.>"])
+    client.queue(name).create(topic=name)
+    client.queue(name).update(match=[])
+    assert "gets no publications" in caplog.text
     assert client.topics(prefix=name) == [TopicSummary(name, 1, 0)]
     with pytest.raises(HoldfastError) as raised:
         client.topic(name).publish(1, subject="orders.eu", mandatory=True)

@@ -214,11 +214,9 @@ class CommandLineOperationsTest {
 
     @Test
     void pauseReportsTheEffectThatTheServerNames() {
-        node.answers(200, "{\"warnings\":[\"publications skip this queue; to stop only the consumers, send JSON\"]}");
+        node.answers(200, "{\"sendingPaused\":false,\"receivingPaused\":true}");
 
-        assertThat(run("queue pause q").output())
-                .contains("publications skip this queue", "--only receive")
-                .doesNotContain("reject", "JSON");
+        assertThat(run("queue pause q").output()).contains("Paused receiving from q.");
     }
 
     @ParameterizedTest

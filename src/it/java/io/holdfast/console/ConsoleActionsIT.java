@@ -133,7 +133,9 @@ class ConsoleActionsIT {
 
     @Test
     void editingOneSettingNeitherResetsNorFreezesAnother() {
-        page.run("await send('PUT', '/queues/.ui', {rate: {count: 1000}, ttl: '1h', topic: '.ui', match: []});");
+        page.run("""
+                await send('PUT', '/queues/.ui', {topic: '.ui'});
+                await send('PUT', '/queues/.ui', {rate: {count: 1000}, ttl: '1h', topic: '.ui', match: []});""");
         page.open("queues/.ui", "Keep dead letters\nunlimited");
 
         page.click("Edit settings");

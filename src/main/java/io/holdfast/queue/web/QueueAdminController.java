@@ -7,6 +7,7 @@ import io.holdfast.queue.QueueCommand.Pause;
 import io.holdfast.queue.QueueCommand.Pause.Directions;
 import io.holdfast.queue.QueueQuery.OfShard;
 import io.holdfast.queue.QueueResult;
+import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.Shard;
 import io.holdfast.queue.catalog.QueueDefinition;
 import io.holdfast.queue.service.MessageId;
@@ -24,7 +25,6 @@ import io.holdfast.web.routing.DataGroupMutation;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
@@ -95,7 +95,7 @@ class QueueAdminController {
     record PauseRequest(
             @Schema(
                     description =
-                            "Whether to pause sending; false resumes it. By default true, or unchanged if only receive is given")
+                            "Whether to pause sending; false resumes it. By default true, or unchanged if only receive is given or the queue is a subscription")
             @Nullable
             Boolean send,
 
@@ -105,7 +105,7 @@ class QueueAdminController {
             @Nullable
             Boolean receive,
 
-            @Schema(description = "Duration of the pause; by default, or if 0s, until the queue is resumed")
+            @Schema(description = "Duration of the pause; by default until the queue is resumed")
             @JsonProperty("for")
             @Nullable
             String time,
@@ -122,17 +122,23 @@ class QueueAdminController {
             return send == null ? Directions.RECEIVING : Directions.SENDING;
         }
 
-        boolean hasZeroDuration() {
-            return time != null && Durations.millis("for", time) == 0;
+        /** A subscription keeps accepting publications, which would otherwise be lost, or fail for all queues. */
+        PauseRequest withDefaultsFor(QueueSettings settings) {
+            return send == null && receive == null
+                    ? new PauseRequest(settings.subscription() == null ? true : null, true, time, group)
+                    : this;
         }
 
         Pause parse(Shard shard, Directions directions) {
-            boolean all = send == null && receive == null;
+            long millis = Durations.millis("for", time, 0);
+            if (time != null && millis == 0) {
+                throw ProblemException.badRequest("\"for\" must be longer than 0; omit it to pause until resumed");
+            }
             return RequestInput.valid(() -> new Pause(
                     shard,
-                    all || Boolean.TRUE.equals(send),
-                    all || Boolean.TRUE.equals(receive),
-                    Durations.millis("for", time, 0),
+                    Boolean.TRUE.equals(send),
+                    Boolean.TRUE.equals(receive),
+                    millis,
                     directions,
                     SendOptions.group(group)));
         }
@@ -178,14 +184,16 @@ class QueueAdminController {
     @PostMapping("/pause")
     @Operation(operationId = "pauseQueue", summary = "Pause a queue", description = """
             Stops sending, receiving or both: such requests get 409 `queue-paused`. Messages in flight can still be \
-            settled. A direction that the request omits keeps its state. With `group`, only that message group \
-            is paused, and receives return the messages of the others.""")
+            settled. A direction that the request omits keeps its state. If it omits both, both are paused; for a \
+            subscription, only receiving is. With `group`, only that message group is paused, and receives return \
+            the messages of the others.""")
     PauseView pause(
             @PathVariable String queue,
             @RequestBody(required = false) @Nullable PauseRequest body,
             DataGroupMutation mutation) {
         var asked = body == null ? PauseRequest.DEFAULT : body;
-        return paused(shardRouter.queue(queue), asked, mutation);
+        var found = shardRouter.queue(queue);
+        return paused(found, asked.withDefaultsFor(found.settings()), mutation);
     }
 
     @PostMapping("/resume")
@@ -217,16 +225,7 @@ class QueueAdminController {
         if (dataGroupReplies.stream().allMatch(dataGroupReply -> dataGroupReply.replayed())) {
             mutation.replayed();
         }
-        var warnings = new ArrayList<String>();
-        var ofTopic = first.sending() ? SubscriptionWarnings.ofSendPause(queue.settings(), group != null) : null;
-        if (ofTopic != null) {
-            warnings.addAll(ofTopic);
-        }
-        if (asked.hasZeroDuration() && (first.sending() || first.receiving())) {
-            warnings.add("a \"for\" of 0 means unlimited, so the pause lasts until it is resumed");
-        }
-        return new PauseView(
-                queue.queue().value(), group, first.sending(), first.receiving(), warnings.isEmpty() ? null : warnings);
+        return new PauseView(queue.queue().value(), group, first.sending(), first.receiving());
     }
 
     /** During an upgrade, the older command that sets both directions is used if it has the same effect. */

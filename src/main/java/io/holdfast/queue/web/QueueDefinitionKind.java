@@ -106,8 +106,13 @@ final class QueueDefinitionKind implements DefinitionKind<DefineQueueRequest> {
     }
 
     QueueSettings parse(DefineQueueRequest requested, @Nullable QueueDefinition current) {
-        return requested.parse(
-                shardRouter.groupCount(), (current == null ? QueueSettings.DEFAULT : current.settings()).shards());
+        var stored = current == null ? QueueSettings.DEFAULT : current.settings();
+        var settings = requested.parse(shardRouter.groupCount(), stored.shards());
+        var subscription = settings.subscription();
+        if (subscription != null) {
+            SubscriptionWarnings.refuseNew(subscription, stored.subscription());
+        }
+        return settings;
     }
 
     /**

@@ -68,7 +68,10 @@ final class QueueResponses {
             @Nullable
             List<Integer> pendingShards,
 
-            @Schema(description = "Settings that are probably mistakes; absent if there are none") @Nullable
+            @Schema(
+                    description =
+                            "Settings that keep a subscription from getting publications; absent if there are none")
+            @Nullable
             List<String> warnings,
 
             @Schema(description = "Present only in lists requested with `stats`") @Nullable

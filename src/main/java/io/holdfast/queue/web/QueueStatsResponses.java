@@ -319,17 +319,7 @@ final class QueueStatsResponses {
     /** Whether sending and receiving are paused. */
     @Schema(name = "QueuePause")
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record PauseView(
-            String queue,
-            @Nullable String group,
-            boolean sendingPaused,
-            boolean receivingPaused,
-
-            @Schema(
-                    description =
-                            "Unexpected effects, such as those on the topic of a subscription; absent if there are none")
-            @Nullable
-            List<String> warnings) {}
+    record PauseView(String queue, @Nullable String group, boolean sendingPaused, boolean receivingPaused) {}
 
     /** A redrive and its progress. */
     @Schema(name = "Redrive")

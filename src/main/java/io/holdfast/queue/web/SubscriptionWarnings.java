@@ -1,20 +1,28 @@
 package io.holdfast.queue.web;
 
 import io.holdfast.queue.QueueSettings;
+import io.holdfast.queue.Subscription;
 import io.holdfast.web.NameText;
+import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Describes valid uses of a subscription that are probably mistakes. */
+/**
+ * Finds the settings with which a subscription misses publications that it was probably meant to get. New ones are
+ * refused. Those that are already stored remain valid, and are reported as warnings.
+ */
 final class SubscriptionWarnings {
 
     /** The wildcards of NATS and MQTT, as whole words. */
     private static final Pattern FOREIGN_WILDCARD = Pattern.compile("(^|[./])[>+]($|[./])");
 
     private static final Pattern ANY_WILDCARD = Pattern.compile("\\*|(^|[./])[#>+]($|[./])");
+
+    private static final String NO_PATTERN =
+            "\"match\" is empty, so the queue gets no publications; use [\"#\"] to get all";
 
     private SubscriptionWarnings() {}
 
@@ -24,37 +32,44 @@ final class SubscriptionWarnings {
         if (subscription == null) {
             return null;
         }
-        var warnings = new ArrayList<String>();
-        var topic = subscription.topic().value();
-        if (ANY_WILDCARD.matcher(topic).find()) {
-            warnings.add("the topic " + RequestInput.quoted(topic)
-                    + " is a literal name; use one topic, and put wildcards for its subjects in \"match\"");
-        }
+        var warnings = mistakes(subscription);
         if (subscription.match().isEmpty()) {
-            warnings.add("\"match\" is empty, so the queue gets no publications; use [\"#\"] to get all");
-        }
-        for (var pattern : subscription.match()) {
-            var flaw = FOREIGN_WILDCARD.matcher(pattern).find()
-                    ? "matches > and + literally; use * for one word and # for any number, separated by dots"
-                    : NameText.flaw(pattern);
-            if (flaw != null) {
-                warnings.add(
-                        "the pattern " + RequestInput.quoted(pattern) + ' ' + flaw.replace("must not", "should not"));
-            }
+            warnings.add(NO_PATTERN);
         }
         return warnings.isEmpty() ? null : warnings;
     }
 
-    /** Returns the warnings about pausing sends to a queue with these settings; null if there are none. */
-    static @Nullable List<String> ofSendPause(QueueSettings settings, boolean ofGroup) {
-        var subscription = settings.subscription();
-        if (subscription == null || subscription.match().isEmpty()) {
-            return null;
+    /**
+     * Refuses the mistakes that the current subscription does not have. Only an existing queue may match nothing, so
+     * that it can be drained: generated clients send an empty list for one that was not set.
+     */
+    static void refuseNew(Subscription requested, @Nullable Subscription current) {
+        var mistakes = mistakes(requested);
+        if (current != null) {
+            mistakes.removeAll(mistakes(current));
+        } else if (requested.match().isEmpty()) {
+            mistakes.add(NO_PATTERN);
         }
-        return List.of("while sending is paused, matching publications" + (ofGroup ? " of this group" : "")
-                + " to the topic " + subscription.topic()
-                + (subscription.skips() ? " skip this queue" : " fail for all its queues")
-                + "; to stop only the consumers, pause" + (ofGroup ? " the group" : "")
-                + " with {\"send\":false,\"receive\":true}");
+        if (!mistakes.isEmpty()) {
+            throw ProblemException.badRequest(mistakes.getFirst());
+        }
+    }
+
+    private static List<String> mistakes(Subscription subscription) {
+        var mistakes = new ArrayList<String>();
+        var topic = subscription.topic().value();
+        if (ANY_WILDCARD.matcher(topic).find()) {
+            mistakes.add("the topic " + RequestInput.quoted(topic)
+                    + " must not have wildcards; use one topic, and put wildcards for its subjects in \"match\"");
+        }
+        for (var pattern : subscription.match()) {
+            var flaw = FOREIGN_WILDCARD.matcher(pattern).find()
+                    ? "must not use > or + as a wildcard; use * for one word and # for any number, separated by dots"
+                    : NameText.flaw(pattern);
+            if (flaw != null) {
+                mistakes.add("the pattern " + RequestInput.quoted(pattern) + ' ' + flaw);
+            }
+        }
+        return mistakes;
     }
 }

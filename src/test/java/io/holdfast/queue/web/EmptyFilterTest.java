@@ -149,10 +149,10 @@ class EmptyFilterTest {
     }
 
     @Test
-    void pauseOfNoDurationWarnsThatItIsUnlimited() {
+    void pauseOfNoDurationIsRefused() {
         var paused = calls.post("queues/$q/pause", "{'for':'0s'}");
 
-        assertThat(paused.json().at("/warnings/0").asString()).contains("unlimited");
-        assertThat(calls.stat("q", "/sendingPaused")).isEqualTo("true");
+        assertThat(paused.detail()).contains("omit it");
+        assertThat(calls.stat("q", "/sendingPaused")).isEqualTo("false");
     }
 }

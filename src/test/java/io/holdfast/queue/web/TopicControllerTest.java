@@ -18,7 +18,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
@@ -176,27 +176,33 @@ class TopicControllerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"'$t','match':['orders.>']", "'$t','match':['a/+/b']", "'$t','match':[' a']", "'$t.*'"})
-    void probableMistakeIsAcceptedWithAWarning(String subscription) {
-        var answer = api.put("a", "{'topic':" + subscription + "}");
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            'topic':'$t','match':['orders.>'] | use * for one word
+            'topic':'$t','match':['a/+/b']    | use * for one word
+            'topic':'$t','match':[' a']       | white space
+            'topic':'$t','match':[]           | gets no publications
+            'topic':'$t.*'                    | must not have wildcards
+            """)
+    void subscriptionThatWouldMissItsPublicationsIsRefused(String settings, String remedy) {
+        var answer = api.put("a", "{" + settings + "}");
 
-        assertThat(answer.status()).isEqualTo(201);
-        assertThat(answer.json().path("warnings")).hasSize(1);
-        assertThat(api.put("b", "{'topic':'$c#','match':['c++.*']}").json().has("warnings"))
-                .isFalse();
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(answer.detail()).contains(remedy);
+        assertThat(api.post("definitions/plan", "{'queues':{'$a':{" + settings + "}}}")
+                        .detail())
+                .contains(remedy);
+        assertThat(api.put("a", "{'topic':'$c#','match':['c++.*']}").status()).isEqualTo(201);
     }
 
     @Test
-    void adviceOfThePauseWarningUnblocksPublishers() {
+    void pausedSubscriptionKeepsGettingPublicationsUnlessSendingIsNamed() {
         api.put("a", "{'topic':'$t'}");
-        var warning = api.post("queues/$a/pause", "{}").json().at("/warnings/0").asString();
-        assertThat(publish("").code()).isEqualTo("queue-paused");
 
-        var paused = api.post("queues/$a/pause", warning.substring(warning.indexOf('{')));
-
-        assertThat(paused.json().has("warnings")).isFalse();
-        assertThat(paused.string("receivingPaused")).isEqualTo("true");
+        assertThat(api.post("queues/$a/pause", "{}").string("receivingPaused")).isEqualTo("true");
         assertThat(publish("").status()).isEqualTo(201);
+
+        api.post("queues/$a/pause", "{'send':true}");
+        assertThat(publish("").code()).isEqualTo("queue-paused");
     }
 
     @Test
