@@ -7,7 +7,6 @@ import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 
 /** Replaces the defaults of Spring Boot that do not suit a node, and that {@code application.yaml} cannot change. */
@@ -18,7 +17,7 @@ final class BootDefaultsInitializer implements ApplicationContextInitializer<Con
         var environment = context.getEnvironment();
         var defaults = new HashMap<String, Object>();
         // A management port would listen on all interfaces. Without such a port, Boot rejects this property.
-        if (ManagementPortType.get(environment) == ManagementPortType.DIFFERENT && !isProtected(environment)) {
+        if (ManagementPortType.get(environment) == ManagementPortType.DIFFERENT) {
             defaults.put("management.server.address", "${server.address:}");
         }
         // On Kubernetes, any pod could choose its audited address with X-Forwarded-For, unless the proxies are named.
@@ -33,11 +32,5 @@ final class BootDefaultsInitializer implements ApplicationContextInitializer<Con
                 (_, definition, _) -> definition instanceof AnnotatedBeanDefinition declared
                         && declared.getMetadata().getClassName().startsWith("io.holdfast.");
         context.getBeanFactory().registerSingleton("eagerBeans", ownBeans);
-    }
-
-    /** Whether the node is allowed to serve other hosts, which may then rely on its management port. */
-    private static boolean isProtected(Environment environment) {
-        return "required".equalsIgnoreCase(environment.getProperty("holdfast.security.authentication"))
-                || environment.getProperty("holdfast.security.trusted-network", Boolean.class, false);
     }
 }

@@ -14,8 +14,8 @@ import org.springframework.boot.context.properties.source.IterableConfigurationP
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * Finds the settings of Spring Boot and springdoc that break a guarantee of a node. They never prevent its start,
- * because an installation may rely on them.
+ * Finds the settings of Spring Boot and springdoc that break a guarantee of a node. Those that can lose or corrupt
+ * data are errors. The others are warnings, because an installation may rely on them.
  */
 final class BootSettingCheck {
 
@@ -23,10 +23,11 @@ final class BootSettingCheck {
      * @param names matches the names of properties, in lower case and without separators
      * @param safe matches the values that break nothing
      */
-    private record Rule(Pattern names, Pattern safe, String effect) {}
+    private record Rule(Pattern names, Pattern safe, String effect, boolean isFatal) {}
 
     private static final String NO_VALUE = "";
     private static final String JSON = "can change the JSON of the API";
+    private static final String IGNORES_INPUT = "ignores parts of requests, such as the filter of a purge";
     private static final String PATHS = "breaks the paths of the API";
     private static final String PROBES = "disables or changes the probes /livez and /readyz";
 
@@ -37,17 +38,15 @@ final class BootSettingCheck {
             rule("spring.main.register-shutdown-hook", "true", "stops the node without a transfer of leadership"),
             rule("spring.mvc.servlet.path", "/?", PATHS + ", unlike server.servlet.context-path"),
             rule("spring.mvc.apiversion.*", NO_VALUE, PATHS),
-            rule("server.tomcat.uri-encoding", "utf-?8", "corrupts names that are not ASCII"),
+            fatal("server.tomcat.uri-encoding", "utf-?8", "corrupts names that are not ASCII"),
             rule("spring.web.error.path", "/error", "replaces some problem responses"),
-            rule(
-                    "spring.(mvc.(formcontent|hiddenmethod).filter|servlet.multipart).enabled",
-                    "false",
-                    "consumes request bodies"),
+            fatal("spring.mvc.(formcontent|hiddenmethod).filter.enabled", "false", "discards request bodies"),
+            rule("spring.servlet.multipart.enabled", "false", "can consume request bodies"),
             rule("spring.jackson.(serialization.indent-output|time-zone|locale|date-format)", ".*", JSON),
-            rule("spring.jackson.deserialization.fail-on-unknown-properties", "true", JSON),
+            fatal("spring.jackson.deserialization.fail-on-unknown-properties", "true", IGNORES_INPUT),
             rule("spring.jackson.mapper.allow-coercion-of-scalars", "false", JSON),
             rule("spring.jackson.mapper.accept-case-insensitive-enums", "true", JSON),
-            rule("spring.jackson.read.strict-duplicate-detection", "true", JSON),
+            fatal("spring.jackson.read.strict-duplicate-detection", "true", IGNORES_INPUT),
             rule("spring.jackson.factory.constraints.read.max-nesting-depth", "32", JSON),
             rule("spring.jackson.*", NO_VALUE, JSON),
             rule("management.server.port", "[^-]*", PROBES),
@@ -70,7 +69,13 @@ final class BootSettingCheck {
         return new Rule(
                 Pattern.compile(withoutSeparators(names).replace("*", ".*")),
                 Pattern.compile(safe, Pattern.CASE_INSENSITIVE),
-                effect);
+                effect,
+                false);
+    }
+
+    private static Rule fatal(String names, String safe, String effect) {
+        var rule = rule(names, safe, effect);
+        return new Rule(rule.names(), rule.safe(), effect, true);
     }
 
     /** An environment variable has the same separator for dots and dashes. */
@@ -79,9 +84,9 @@ final class BootSettingCheck {
     }
 
     /** Returns a message with the remedy for each such setting. */
-    static List<String> errors(ConfigurableEnvironment environment) {
+    static PropertyCheck.Findings check(ConfigurableEnvironment environment) {
         var binder = Binder.get(environment);
-        var errors = new ArrayList<String>();
+        var findings = new PropertyCheck.Findings(new ArrayList<>(), new ArrayList<>());
         names(environment)
                 .forEach((plain, name) -> RULES.stream()
                         .filter(rule -> rule.names().matcher(plain).matches())
@@ -92,11 +97,12 @@ final class BootSettingCheck {
                                     binder.bind(name, Bindable.listOf(String.class))
                                             .orElseGet(List::of));
                             if (!rule.safe().matcher(value).matches()) {
-                                errors.add(Finding.BOOT_SETTING
+                                var messages = rule.isFatal() ? findings.errors() : findings.warnings();
+                                messages.add(Finding.BOOT_SETTING
                                         + "%s=%s %s; remove it".formatted(name, value, rule.effect()));
                             }
                         }));
-        return errors;
+        return findings;
     }
 
     /** The name of each property in the source that takes precedence, by its form without separators. */

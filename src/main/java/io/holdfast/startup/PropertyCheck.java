@@ -53,6 +53,7 @@ final class PropertyCheck {
                 }
             }
         }
+        findings.errors().addAll(UnusedCredentialCheck.errors(environment));
         findings.errors().addAll(RedisUrlCheck.errors(environment));
         findings.warnings().addAll(RedisUrlCheck.warnings(environment));
         return findings;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
@@ -36,6 +37,11 @@ final class RedisUrlCheck {
             return List.of();
         }
         var credentials = credentials(url);
+        if (credentials == null) {
+            // Spring Boot would log the URL, including its password.
+            return List.of(PREFIX + "url must have the form redis://USER:PASSWORD@HOST:PORT, or begin with rediss://;"
+                    + " percent-encode special characters of the password");
+        }
         int colon = credentials.indexOf(':');
         return Stream.of(
                         Map.entry(PREFIX + "username", credentials.substring(0, Math.max(0, colon))),
@@ -49,11 +55,15 @@ final class RedisUrlCheck {
                 .toList();
     }
 
-    private static String credentials(String url) {
+    /** Returns null if the URL is invalid. */
+    private static @Nullable String credentials(String url) {
         try {
-            return Objects.requireNonNullElse(new URI(url).getUserInfo(), "");
+            var uri = new URI(url);
+            return "redis".equals(uri.getScheme()) || "rediss".equals(uri.getScheme())
+                    ? Objects.requireNonNullElse(uri.getUserInfo(), "")
+                    : null;
         } catch (URISyntaxException _) {
-            return ""; // Spring Boot reports the URL
+            return null;
         }
     }
 }

@@ -17,11 +17,11 @@ class BootDefaultsInitializerTest {
     @ParameterizedTest
     @CsvSource({
         "holdfast.security.authentication=off, 127.0.0.1",
-        "holdfast.security.authentication=required, all",
-        "holdfast.security.trusted-network=true, all",
+        "holdfast.security.authentication=required, 127.0.0.1",
+        "holdfast.security.trusted-network=true, 127.0.0.1",
         "management.server.address=127.0.0.2, 127.0.0.2"
     })
-    void onlyAnUnprotectedManagementPortInheritsTheServerAddress(String setting, String address) {
+    void managementPortInheritsTheServerAddress(String setting, String address) {
         try (var context = new GenericApplicationContext()) {
             TestPropertyValues.of("server.address=127.0.0.1", "management.server.port=9000", setting)
                     .applyTo(context);

@@ -1,6 +1,7 @@
 package io.holdfast.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.cluster.SettingErrors;
 import io.holdfast.cluster.SurveyFindings;
@@ -27,7 +28,6 @@ class BootSettingCheckTest {
                 "spring.servlet.multipart.enabled=true",
                 "spring.jackson.property-naming-strategy=SNAKE_CASE",
                 "spring.jackson.default-property-inclusion=non_empty",
-                "spring.jackson.deserialization.fail-on-unknown-properties=false",
                 "management.server.port=-1",
                 "management.endpoints.access.default=none",
                 "management.endpoints.web.exposure.include=info,prometheus",
@@ -44,6 +44,19 @@ class BootSettingCheckTest {
                         Type.SYSTEM_ENVIRONMENT,
                         setting.toUpperCase(Locale.ROOT).replaceAll("[.-](?=.*=)", "_")))
                 .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "server.tomcat.uri-encoding=ISO-8859-1",
+                "spring.mvc.formcontent.filter.enabled=true",
+                "spring.mvc.hiddenmethod.filter.enabled=true",
+                "spring.jackson.deserialization.fail-on-unknown-properties=false",
+                "spring.jackson.read.strict-duplicate-detection=false"
+            })
+    void settingThatLosesDataPreventsTheStart(String setting) {
+        assertThatThrownBy(() -> errors(Type.MAP, setting)).hasMessageContainingAll(setting, "remove it");
     }
 
     @Test

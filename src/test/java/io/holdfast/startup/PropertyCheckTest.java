@@ -1,8 +1,8 @@
 package io.holdfast.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.cluster.SettingErrors;
 import io.holdfast.testing.Concurrent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,6 +34,7 @@ class PropertyCheckTest {
 
     private static MockEnvironment environment(PropertySource<?> source) {
         var environment = new MockEnvironment();
+        environment.setProperty("holdfast.security.authentication", "off");
         environment.getPropertySources().addFirst(source);
         return environment;
     }
@@ -125,16 +126,15 @@ class PropertyCheckTest {
     }
 
     @Test
-    void nodeWithExistingDataStartsDespiteUnknownPropertiesAndReportsThem(@TempDir Path data) throws IOException {
+    void misspelledPropertyAlsoStopsANodeWithData(@TempDir Path data) throws IOException {
         Files.createFile(data.resolve("identity.json"));
         try (var context = new GenericApplicationContext()) {
             context.setEnvironment(environment(new MapPropertySource(
-                    "file", Map.of("holdfast.node.data-dir", data.toString(), "holdfast.restor", "b.tar"))));
+                    "file",
+                    Map.of("holdfast.node.data-dir", data.toString(), "holdfast.security.authentcation", "required"))));
 
-            new PropertyCheckInitializer().initialize(context);
-
-            assertThat(context.getBeanFactory().getBean(SettingErrors.class).messages())
-                    .containsExactly("there is no setting holdfast.restor; did you mean holdfast.restore?");
+            assertThatThrownBy(() -> new PropertyCheckInitializer().initialize(context))
+                    .hasMessageEndingWith("did you mean holdfast.security.authentication?");
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.testing.Concurrent;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails;
@@ -38,6 +39,16 @@ class RedisUrlCheckTest {
                             .hasSize(ignored ? 1 : 0)
                             .noneMatch(error -> error.contains("given"));
                 });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"redis://:secret^1@127.0.0.1:1", "valkey://:secret@127.0.0.1:1"})
+    void invalidUrlIsRefusedWithoutShowingItsPassword(String url) {
+        assertThat(RedisUrlCheck.errors(new MockEnvironment().withProperty("spring.data.redis.url", url)))
+                .singleElement()
+                .asString()
+                .startsWith("spring.data.redis.url must")
+                .doesNotContain("secret");
     }
 
     @ParameterizedTest
