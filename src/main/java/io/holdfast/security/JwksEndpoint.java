@@ -9,11 +9,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.http.MediaType;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
 import org.springframework.util.StringUtils;
 import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestClientException;
+import org.springframework.web.util.UriComponentsBuilder;
 
 /** Downloads an issuer's signing keys (JWKS), from a configured URL or from the one in the issuer's metadata. */
 final class JwksEndpoint {
@@ -36,22 +39,22 @@ final class JwksEndpoint {
     }
 
     JWKSet fetch() {
+        var url = location;
+        if (url == null) {
+            url = discover();
+        }
+        location = configured; // after a failure, the next fetch discovers whether the keys have moved
         try {
-            var url = location;
-            if (url == null) {
-                url = discover();
-            }
-            location = configured; // after a failure, the next fetch discovers whether the keys have moved
             var keys = JWKSet.parse(get(url));
             location = url;
             return keys;
-        } catch (ParseException e) {
-            throw new IllegalStateException("the response of " + issuer + " is malformed", e);
+        } catch (ParseException | RestClientException e) {
+            throw failure(url, e);
         }
     }
 
     /** Tries the locations of OpenID Connect Discovery and of RFC 8414. */
-    private String discover() throws ParseException {
+    private String discover() {
         var uri = URI.create(issuer);
         var origin = uri.getScheme() + "://" + uri.getRawAuthority();
         var path = StringUtils.trimTrailingCharacter(uri.getRawPath(), '/');
@@ -67,9 +70,23 @@ final class JwksEndpoint {
                         + "; its issuer is " + metadata.get("issuer"));
             } catch (HttpClientErrorException e) {
                 refusals.add(url + " returned " + e.getStatusCode().value());
+            } catch (ParseException | RestClientException e) {
+                throw failure(url, e);
             }
         }
         throw new IllegalStateException(String.join(", ", refusals) + "; correct the issuer, or set its jwk-set-uri");
+    }
+
+    /**
+     * Names the URL, without its credentials and query. The result has no cause, because warnings show only the
+     * innermost exception.
+     */
+    private static IllegalStateException failure(String url, Exception e) {
+        var shown = UriComponentsBuilder.fromUri(URI.create(url))
+                .userInfo(null)
+                .replaceQuery(null)
+                .build();
+        return new IllegalStateException(shown + ": " + NestedExceptionUtils.getMostSpecificCause(e));
     }
 
     private String get(String url) {

@@ -58,6 +58,22 @@ class JwksEndpointTest {
     }
 
     @Test
+    void innermostFailureNamesTheUrlWithoutItsSecrets() {
+        var url = issuer.uri() + "/keys";
+        var configured = new JwksEndpoint(
+                realm, url.replace("//", "//user:secret@") + "?key=secret", new SimpleClientHttpRequestFactory());
+        issuer.stop();
+
+        assertThatThrownBy(configured::fetch)
+                .hasNoCause()
+                .hasMessageStartingWith(url + ": java.net.ConnectException")
+                .hasMessageNotContaining("secret");
+        assertThatThrownBy(endpoint::fetch)
+                .hasNoCause()
+                .hasMessageStartingWith(realm + ".well-known/openid-configuration: ");
+    }
+
+    @Test
     void metadataOfAnotherIssuerIsRejected() {
         issuer.moveMetadata("/realm/.well-known/openid-configuration", "https://alias.invalid");
 
