@@ -427,10 +427,18 @@ tests:
         values: 20x10 4x30
       - series: disk_total_bytes{job="holdfast", node="n3", path="/data"}
         values: 100x40
-      - series: jvm_memory_usage_after_gc{job="holdfast", node="n1", area="heap", pool="long-lived"}
-        values: 0.5x40
-      - series: jvm_memory_usage_after_gc{job="holdfast", node="n2", area="heap", pool="long-lived"}
-        values: 0.9x40
+      - series: jvm_memory_used_after_last_gc_bytes{job="holdfast", node="n1", area="heap", id="Tenured Gen"}
+        values: 50x40
+      - series: jvm_memory_max_bytes{job="holdfast", node="n1", area="heap", id="Tenured Gen"}
+        values: 100x40
+      - series: jvm_memory_used_after_last_gc_bytes{job="holdfast", node="n1", area="heap", id="Survivor Space"}
+        values: 100x40
+      - series: jvm_memory_max_bytes{job="holdfast", node="n1", area="heap", id="Survivor Space"}
+        values: 100x40
+      - series: jvm_memory_used_after_last_gc_bytes{job="holdfast", node="n2", area="heap", id="G1 Old Gen"}
+        values: 90x40
+      - series: jvm_memory_max_bytes{job="holdfast", node="n2", area="heap", id="G1 Old Gen"}
+        values: 100x40
       - series: jvm_gc_overhead{job="holdfast", node="n1"}
         values: 0.01x40
       - series: jvm_gc_overhead{job="holdfast", node="n2"}
@@ -467,7 +475,7 @@ tests:
       - eval_time: 5m15s
         alertname: HoldfastMemoryLow
         exp_alerts:
-          - exp_labels: {severity: warning, job: holdfast, node: n2, area: heap, pool: long-lived}
+          - exp_labels: {severity: warning, job: holdfast, node: n2, area: heap, id: G1 Old Gen}
             exp_annotations:
               summary: The heap of node n2 is 90% full after a collection
               runbook: docs/operate/alerts.md#holdfastmemorylow

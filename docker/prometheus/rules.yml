@@ -375,7 +375,9 @@ groups:
           runbook: docs/operate/alerts.md#holdfastdiskalmostfull
 
       - alert: HoldfastMemoryLow
-        expr: jvm_memory_usage_after_gc{job="holdfast", area="heap"} > 0.85
+        expr: >-
+          jvm_memory_used_after_last_gc_bytes{job="holdfast", area="heap", id!~".*(Eden|Survivor|Young).*"}
+          / jvm_memory_max_bytes{job="holdfast"} > 0.85
         for: 5m
         labels: {severity: warning}
         annotations:

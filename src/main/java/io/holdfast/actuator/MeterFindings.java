@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
 import org.springframework.stereotype.Component;
 
@@ -31,6 +32,8 @@ final class MeterFindings implements FindingSource {
     private static final int LEADER_CHANGES_MAX = 6;
     private static final int DEADLOCKS_MAX = 5;
     private static final Duration CERTIFICATE_NOTICE = Duration.ofDays(14);
+
+    private static final Pattern YOUNG_POOL = Pattern.compile("Eden|Survivor|Young");
 
     /** A client whose requests time out fails only this often. */
     private static final Duration FAILURE_WINDOW = Duration.ofSeconds(10);
@@ -83,7 +86,7 @@ final class MeterFindings implements FindingSource {
     }
 
     private void checkProcess(List<Finding> findings) {
-        double heap = highest("jvm.memory.usage.after.gc");
+        double heap = oldGenerationAfterCollection();
         double collecting = highest("jvm.gc.overhead");
         if (heap > HEAP_RATIO_MAX || collecting > GC_RATIO_MAX) {
             findings.add(new Finding(
@@ -101,6 +104,19 @@ final class MeterFindings implements FindingSource {
                     "%s uses %d %% of its file descriptors.".formatted(node, percent(files)),
                     "Stop clients that leak connections, or raise ulimit -n and restart the node."));
         }
+    }
+
+    /** The used part of the old generation after its last collection. Young pools are often full, and do not count. */
+    private double oldGenerationAfterCollection() {
+        return meters.find("jvm.memory.used_after_last_gc").tag("area", "heap").gauges().stream()
+                .filter(used -> !YOUNG_POOL
+                        .matcher(String.valueOf(used.getId().getTag("id")))
+                        .find())
+                .flatMapToDouble(
+                        used -> meters.find("jvm.memory.max").tags(used.getId().getTags()).gauges().stream()
+                                .mapToDouble(max -> used.value() / max.value()))
+                .max()
+                .orElse(0);
     }
 
     private void checkExpiry(List<Finding> findings) {
