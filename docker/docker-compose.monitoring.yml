@@ -1,5 +1,5 @@
 # Adds Prometheus and Grafana to docker-compose.yml, on loopback ports 9090 (alerts) and 3000 (dashboard). Viewing the
-# dashboard needs no password; editing it does.
+# dashboard needs no password; editing it needs the HOLDFAST_GRAFANA_PASSWORD of the first start.
 #
 #   docker compose -f docker/docker-compose.yml -f docker/docker-compose.monitoring.yml -p holdfast up -d
 #
@@ -24,8 +24,15 @@ services:
 
   grafana:
     image: grafana/grafana:12.0.2
+    # An administrator can send requests to the nodes through a data source, so the password is random unless it is set.
+    entrypoint:
+      - /bin/sh
+      - -c
+      - |
+        [ -n "$$GF_SECURITY_ADMIN_PASSWORD" ] || export GF_SECURITY_ADMIN_PASSWORD="$$(cat /proc/sys/kernel/random/uuid)"
+        exec /run.sh
     environment:
-      GF_SECURITY_ADMIN_PASSWORD: ${HOLDFAST_GRAFANA_PASSWORD:-holdfast}
+      GF_SECURITY_ADMIN_PASSWORD: ${HOLDFAST_GRAFANA_PASSWORD:-}
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_AUTH_ANONYMOUS_ORG_ROLE: Viewer
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/holdfast/dashboards/holdfast.json

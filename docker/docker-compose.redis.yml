@@ -15,15 +15,19 @@ x-uses-redis: &uses-redis
 services:
   n1:
     environment: *uses-redis
+    networks: [default, redis]
   n2:
     environment: *uses-redis
+    networks: [default, redis]
   n3:
     environment: *uses-redis
+    networks: [default, redis]
 
   redis:
     image: redis:8-alpine
+    # Sync each write, because losing one discards the entries that only Redis has.
     # Reject writes when full: without a limit, Redis would grow until it is killed.
-    command: ["redis-server", "--appendonly", "yes", "--save", "", "--maxmemory", "160mb"]
+    command: ["redis-server", "--appendonly", "yes", "--appendfsync", "always", "--save", "", "--maxmemory", "160mb"]
     restart: unless-stopped
     mem_limit: 256m
     security_opt: ["no-new-privileges:true"]
@@ -33,6 +37,11 @@ services:
       timeout: 3s
       retries: 5
     volumes: ["redis-data:/data"]
+    # Redis has no password, so the applications on the default network must not reach it.
+    networks: [redis]
+
+networks:
+  redis:
 
 volumes:
   redis-data:

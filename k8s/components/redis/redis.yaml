@@ -43,8 +43,8 @@ spec:
       containers:
         - name: redis
           image: redis:8-alpine
-          # Append-only file, no RDB dumps; when full, reject writes instead of evicting keys.
-          args: ["redis-server", "--appendonly", "yes", "--save", "", "--maxmemory", "160mb"]
+          # Sync each write, because losing one discards the entries that only Redis has. When full, reject writes.
+          args: ["redis-server", "--appendonly", "yes", "--appendfsync", "always", "--save", "", "--maxmemory", "160mb"]
           ports:
             - name: redis
               containerPort: 6379

@@ -152,6 +152,18 @@ class ContainerFilesTest {
                         .isEqualTo("redis"));
     }
 
+    @Test
+    void redisSyncsEachWriteAndSharesANetworkOnlyWithTheNodes() throws IOException {
+        var services = read(REDIS).at("services");
+
+        assertThat(services.at("redis.command").items()).map(Yaml::text).containsSequence("--appendfsync", "always");
+        assertThat(services.at("redis.networks").items()).map(Yaml::text).containsExactly("redis");
+        assertThat(NODES)
+                .allSatisfy(node -> assertThat(services.at(node + ".networks").items())
+                        .map(Yaml::text)
+                        .containsExactly("default", "redis"));
+    }
+
     /** A misspelled variable may cause only a warning at startup. */
     @Test
     void everyNodeVariableIsADocumentedProperty() throws IOException {
