@@ -89,8 +89,10 @@ test("a mistaken pattern is reported, found and reset", async () => {
   await using client = new Holdfast({ ...OPTIONS, onWarning: (text) => warnings.push(text) });
   const name = randomUUID();
   const publish = () => client.topic(name).publish(1, { subject: "orders.eu", mandatory: true });
-  await client.queue(name).create({ topic: name, match: ["orders.>"] });
-  assert.match(warnings.join(), /orders\.>/);
+  await assert.rejects(client.queue(name).create({ topic: name, match: ["orders.>"] }), /for one word/);
+  await client.queue(name).create({ topic: name });
+  await client.queue(name).update({ match: [] });
+  assert.match(warnings.join(), /gets no publications/);
   await assert.rejects(publish(), { code: "subject-unmatched" });
   assert.deepEqual(await client.topics({ prefix: name }), [{ name, subscriptions: 1, temporary: 0 }]);
   assert.equal((await client.queues({ search: name, sort: "-dead", limit: 1 }))[0]?.topic, name);

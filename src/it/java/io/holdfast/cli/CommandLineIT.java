@@ -70,8 +70,9 @@ class CommandLineIT {
 
     @Test
     void subjectsAndRisksOfASubscriptionAreShown() {
-        assertThat(run(0, "holdfast queue create cli.sub '{\"topic\":\"cli.u\",\"match\":[\"a.>\",\"b.*\"]}'"))
-                .contains("warning:");
+        assertThat(run(1, "holdfast queue create cli.sub '{\"topic\":\"cli.u\",\"match\":[\"a.>\"]}'"))
+                .contains("use * for one word");
+        run(0, "holdfast queue create cli.sub '{\"topic\":\"cli.u\",\"match\":[\"b.*\"]}'");
         assertThat(run(0, "holdfast topic publish cli.u --subject a.eu x")).contains("was dropped");
         run(1, "holdfast topic publish cli.u --subject a.eu --mandatory x");
         assertThat(follow("topic listen cli.u -o json", "Listening", "topic publish cli.u --subject b.5%41 news"))
@@ -79,7 +80,7 @@ class CommandLineIT {
         assertThat(run(0, "holdfast queue receive cli.sub --wait 10s -- printenv HOLDFAST_SUBJECT"))
                 .isEqualTo("b.5%41\n");
         assertThat(run(0, "holdfast queue pause cli.sub; holdfast queue delete cli.sub --yes"))
-                .contains("--only receive");
+                .contains("Paused receiving from cli.sub.");
     }
 
     @Test

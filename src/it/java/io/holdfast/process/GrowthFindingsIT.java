@@ -116,8 +116,8 @@ class GrowthFindingsIT {
                 Map.of(
                         "holdfast.security.authentication",
                         "off",
-                        "holdfast.node.zome",
-                        "a",
+                        "springdoc.use-fqn",
+                        "true",
                         ELECTION_MIN,
                         "500ms",
                         ELECTION_MAX,
@@ -126,7 +126,7 @@ class GrowthFindingsIT {
         var timeouts = advice(n2.awaitFinding(ELECTION_TIMEOUT_UNSUITABLE, "node n1"), ADVISED_TIMEOUTS);
         var join = advice(n2.awaitFinding(DISCOVERY_MISSING, "node n1"), ADVISED_JOIN);
         assertThat(n2.awaitFinding(PLACEMENT_AT_RISK, "cluster").remedy()).isEqualTo("Set " + ZONE + " on n1.");
-        assertThat(n2.awaitFinding(SETTING_INVALID, "node n1").summary()).endsWith("did you mean " + ZONE + "?");
+        assertThat(n2.awaitFinding(SETTING_INVALID, "node n1").summary()).contains("springdoc.use-fqn");
         var report = n2.awaitReportWith(AUTHENTICATION_OFF, "node n1");
         assertThat(report.findings(AUTHENTICATION_OFF)).hasSize(1);
         assertThat(report.status()).isEqualTo("critical");

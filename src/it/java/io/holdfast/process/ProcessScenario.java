@@ -87,7 +87,7 @@ final class ProcessScenario {
         cluster.awaitReady();
         // A new process would not report the finding yet, so the figure that it depends on is checked too.
         Jcmd.run(cluster.pid(NODE), "GC.run");
-        assertThat(heapAfterCollection()).isBetween(0.01, 0.5);
+        assertThat(oldGeneration("used_after_last_gc")).isBetween(0.01, 0.5);
         user.awaitGone(HEAP_LOW, SUBJECT);
     }
 
@@ -113,19 +113,23 @@ final class ProcessScenario {
         user.awaitGone(FILES_LOW, SUBJECT);
     }
 
-    /** Acquires more locks, unless the heap is full enough. At its limit for state, the node rejects them. */
+    /** Acquires more locks until the old generation is full enough, and then has it collected. */
     private void fillHeap(String session) {
-        if (heapAfterCollection() < 0.87) {
+        if (oldGeneration("used") < 0.87) {
             var operations = Stream.generate(() -> UUID.randomUUID().toString().repeat(7))
                     .limit(256)
                     .map(lock -> LockScenarios.acquire(lock, session, lock, "X"))
                     .toList();
             user.tryPost("/locks/batch", Map.of("operations", operations));
+        } else if (oldGeneration("used_after_last_gc") < 0.86) {
+            Jcmd.run(cluster.pid(NODE), "GC.run");
         }
     }
 
-    private double heapAfterCollection() {
-        return user.metric(NODE, "jvm.memory.usage.after.gc");
+    /** A figure of the serial collector's old generation, as a part of its maximum. */
+    private double oldGeneration(String figure) {
+        var pool = "?tag=id:Tenured%20Gen";
+        return user.metric(NODE, "jvm.memory." + figure + pool) / user.metric(NODE, "jvm.memory.max" + pool);
     }
 
     /** The first attempt installs a truncated file. */
