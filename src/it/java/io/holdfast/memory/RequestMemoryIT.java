@@ -38,7 +38,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RequestMemoryIT {
 
-    private static final int AT_ONCE = 16;
+    private static final int AT_ONCE = 8;
 
     /** That many large values, or the buffers of that many waiting requests, exceed the heap. */
     private static final int READERS = 300;

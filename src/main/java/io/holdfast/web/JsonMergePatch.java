@@ -10,12 +10,15 @@ public final class JsonMergePatch {
 
     private JsonMergePatch() {}
 
-    /** Returns the patched document. The target is modified, so that no second tree is needed. */
+    /** Returns the patched document. The arguments are not modified, and share their unchanged parts with it. */
     public static JsonNode merge(JsonNode target, JsonNode patch) {
         if (!(patch instanceof ObjectNode changes)) {
             return patch;
         }
-        var merged = target instanceof ObjectNode object ? object : JsonNodeFactory.instance.objectNode();
+        var merged = JsonNodeFactory.instance.objectNode();
+        if (target instanceof ObjectNode object) {
+            merged.setAll(object);
+        }
         changes.properties().forEach(change -> {
             if (change.getValue().isNull()) {
                 merged.remove(change.getKey());

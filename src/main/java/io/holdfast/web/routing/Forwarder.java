@@ -10,6 +10,8 @@ import io.holdfast.cluster.CircuitBreakers;
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.PeerNames;
 import io.holdfast.web.Api;
+import io.holdfast.web.ProblemException;
+import io.holdfast.web.RequestMemory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonPointer;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectReader;
@@ -191,15 +192,23 @@ public final class JsonInput {
      * programs treat it unpredictably (RFC 8259, 8.2).
      */
     private static void checkText(JsonParser parser) {
+        checkText(parser, JsonPointer.empty());
+    }
+
+    private static void checkText(JsonParser parser, JsonPointer parent) {
         for (var token = parser.nextToken(); token != null; token = parser.nextToken()) {
-            var text = switch (token) {
-                case PROPERTY_NAME, VALUE_STRING -> parser.getString();
-                case VALUE_EMBEDDED_OBJECT -> String.valueOf(((RawValue) parser.getEmbeddedObject()).rawValue());
-                default -> "";
-            };
-            if (!isWhole(text)) {
+            if (token == JsonToken.VALUE_EMBEDDED_OBJECT
+                    && parser.getEmbeddedObject() instanceof RawValue opaque
+                    && opaque.rawValue() instanceof String json
+                    && !isWhole(json)) {
+                try (var inner = JsonMapper.shared().createParser(json)) {
+                    checkText(inner, parser.streamReadContext().pathAsPointer());
+                }
+            }
+            boolean isText = token == JsonToken.PROPERTY_NAME || token == JsonToken.VALUE_STRING;
+            if (isText && !isWhole(parser.getString())) {
                 throw ProblemException.badRequest(
-                        JsonErrorText.field(parser.streamReadContext().pathAsPointer())
+                        JsonErrorText.field(parent.append(parser.streamReadContext().pathAsPointer()))
                                 + " has half a surrogate pair, which is not a valid character: "
                                 + "write both halves, such as \\ud83d\\ude00, or the character itself");
             }

@@ -1,5 +1,6 @@
 package io.holdfast.web.routing;
 
+import io.holdfast.web.RequestMemory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -71,7 +72,7 @@ class RequestRecordsTest {
     }
 
     private Object read(Member member, String value) throws ReflectiveOperationException {
-        var read = input.read(member.json(value).getBytes(java.nio.charset.StandardCharsets.UTF_8), member.request());
+        var read = input.read(member.json(value).getBytes(java.nio.charset.StandardCharsets.UTF_8), member.request(), RequestMemory.UNLIMITED);
         var accessor = member.component().getAccessor();
         accessor.setAccessible(true);
         return accessor.invoke(read);
