@@ -78,7 +78,7 @@ sealed interface CoherenceMessage {
             List<MessageToNode.Downgrade> downgrades)
             implements CoherenceMessage {}
 
-    /** Acknowledges the invalidations of a batch. */
+    /** Acknowledges all downgrades of a batch, and these invalidations. */
     record Done(List<MessageToHome.Invalidated> lines, List<MessageToHome.TagsInvalidated> tags)
             implements CoherenceMessage {}
 

@@ -287,7 +287,9 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
 
     @Override
     public void done(String node, CoherenceMessage.HomeBatch orders, CoherenceMessage.Done done, long nanos) {
-        named(orders.group()).home().done(node, done);
+        var home = named(orders.group()).home();
+        home.done(node, done);
+        home.downgraded(node, orders.downgrades());
         meters.acknowledged(orders, nanos);
     }
 

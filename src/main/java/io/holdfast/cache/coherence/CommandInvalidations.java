@@ -27,7 +27,8 @@ final class CommandInvalidations {
         var cache = change.cache();
         var sweeps = new ArrayList<InvalidationScope.Sweep>();
         if (cache != null && (change.touchesWholeCache() || !change.tags().isEmpty())) {
-            sweeps.add(new InvalidationScope.Sweep(cache, change.touchesWholeCache() ? List.of() : change.tags()));
+            var tags = change.touchesWholeCache() ? List.<String>of() : change.tags();
+            sweeps.add(new InvalidationScope.Sweep(cache, tags, change instanceof CacheCommand.Drop));
         }
         return keys.isEmpty() && sweeps.isEmpty() ? null : new InvalidationScope(keys, sweeps, writer);
     }

@@ -12,6 +12,7 @@ import io.holdfast.cache.protocol.HomeCopyView;
 import io.holdfast.cache.protocol.HomeSettings;
 import io.holdfast.cache.protocol.InvalidationScope;
 import io.holdfast.cache.protocol.MessageToHome;
+import io.holdfast.cache.protocol.MessageToNode;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.NoLeaderException;
@@ -348,6 +349,13 @@ final class HomeGate implements ProposalGate {
             done.lines().forEach(line -> leadership.agent.invalidated(node, line, now()));
             done.tags().forEach(tags -> leadership.agent.tagsInvalidated(node, tags, now()));
         });
+    }
+
+    /** A node has acknowledged downgrades. */
+    void downgraded(String node, List<MessageToNode.Downgrade> orders) {
+        if (!orders.isEmpty()) {
+            withLeadership(leadership -> orders.forEach(order -> leadership.agent.downgraded(node, order)));
+        }
     }
 
     /** A node has evicted these copies, or their grants were never sent to it. */

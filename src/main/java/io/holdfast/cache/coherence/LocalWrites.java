@@ -106,7 +106,8 @@ final class LocalWrites {
 
     /**
      * Starts an exclusive write; null if other nodes or this node's clients are known to have the entry, or a request
-     * for it is in flight here.
+     * for it is in flight here. A copy whose downgrade is still in flight does no harm: the home invalidates the other
+     * copies according to its directory.
      */
     private CacheAgent.@Nullable Write beginAlone(CacheKey key, CompletableFuture<@Nullable Outcome> landing) {
         lock.lock();

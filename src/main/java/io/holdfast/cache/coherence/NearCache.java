@@ -87,7 +87,8 @@ final class NearCache implements CopyStore<CachedValue> {
         return cachedCopies.asMap().isEmpty();
     }
 
-    Iterable<CachedCopy<CachedValue>> all() {
+    @Override
+    public Iterable<CachedCopy<CachedValue>> all() {
         return cachedCopies.asMap().values();
     }
 

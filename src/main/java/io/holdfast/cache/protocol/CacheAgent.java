@@ -84,6 +84,9 @@ public final class CacheAgent<V> {
         boolean readIsInvalidated;
         final List<PendingWrite> writes = new ArrayList<>(1);
 
+        /** Whether a downgrade has arrived, which may have overtaken the grant of one of the requests. */
+        boolean isDowngraded;
+
         void invalidate() {
             readIsInvalidated = true;
             invalidateWrites();
@@ -203,7 +206,7 @@ public final class CacheAgent<V> {
         }
         boolean isInvalidated = under.readIsInvalidated;
         abandon(read);
-        return isInvalidated ? null : keep(read.key(), answer, read.sentMillis(), nowMillis);
+        return isInvalidated ? null : keep(read.key(), answer, under.isDowngraded, read.sentMillis(), nowMillis);
     }
 
     /** Ends a read whose answer is no longer awaited; a late answer is not kept. */
@@ -243,7 +246,7 @@ public final class CacheAgent<V> {
         }
         under.writes.remove(mine);
         removeIfEmpty(key, under);
-        return mine.isInvalidated ? null : keep(key, answer, write.sentMillis(), nowMillis);
+        return mine.isInvalidated ? null : keep(key, answer, under.isDowngraded, write.sentMillis(), nowMillis);
     }
 
     /** Abandons a write; its result will not be cached. */
@@ -266,7 +269,8 @@ public final class CacheAgent<V> {
         return null;
     }
 
-    private @Nullable CachedCopy<V> keep(CacheKey key, Answer<V> answer, long sentMillis, long nowMillis) {
+    private @Nullable CachedCopy<V> keep(
+            CacheKey key, Answer<V> answer, boolean isDowngraded, long sentMillis, long nowMillis) {
         var grant = answer.grant();
         long until = answer.livesMillis() == Long.MAX_VALUE ? Long.MAX_VALUE : sentMillis + answer.livesMillis();
         // A copy that has expired in transit would look current to callers that joined the read.
@@ -279,7 +283,8 @@ public final class CacheAgent<V> {
             return null;
         }
         noteTerm(grant.term());
-        var cachedCopy = new CachedCopy<>(answer.value(), grant, CopyState.of(grant, answer.dirty()), until);
+        var state = isDowngraded ? CopyState.SHARED : CopyState.of(grant, answer.dirty());
+        var cachedCopy = new CachedCopy<>(answer.value(), grant, state, until);
         copyStore.put(key, cachedCopy);
         return cachedCopy;
     }
@@ -335,14 +340,18 @@ public final class CacheAgent<V> {
         return key.cache().equals(cache);
     }
 
-    /** Another node has a copy of the entry too: the local copy becomes shared. */
+    /** Another node has a copy of the entry too: the local copy becomes shared, as does one in flight. */
     public void downgrade(Downgrade order) {
         noteTerm(order.term());
         var cachedCopy = copyStore.get(order.key());
         if (cachedCopy != null
                 && cachedCopy.grant().term() == order.term()
-                && cachedCopy.grant().number() == order.grant()) {
+                && cachedCopy.grant().number() <= order.grant()) {
             cachedCopy.become(CopyState.SHARED);
+        }
+        var under = pending.get(order.key());
+        if (under != null) {
+            under.isDowngraded = true;
         }
     }
 
@@ -365,8 +374,12 @@ public final class CacheAgent<V> {
         return new Evicted(key, cachedCopy.grant().term(), cachedCopy.grant().number());
     }
 
+    /** A new home does not know which copies are exclusive and cannot downgrade them, so all become shared. */
     private void noteTerm(long term) {
-        latestTerm = Math.max(latestTerm, term);
+        if (term > latestTerm) {
+            latestTerm = term;
+            copyStore.all().forEach(cachedCopy -> cachedCopy.become(CopyState.SHARED));
+        }
     }
 
     private Pending pending(CacheKey key) {

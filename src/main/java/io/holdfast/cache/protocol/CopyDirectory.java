@@ -1,6 +1,7 @@
 package io.holdfast.cache.protocol;
 
 import io.holdfast.cache.CacheKey;
+import io.holdfast.cache.CacheName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,6 +63,10 @@ final class CopyDirectory {
 
         long grant(int index) {
             return index < grants.length ? grants[index] : NONE;
+        }
+
+        boolean isHeldBy(int index) {
+            return grant(index) != NONE;
         }
 
         void grant(int index, long number) {
@@ -194,6 +199,17 @@ final class CopyDirectory {
 
     void forget(Entry entry) {
         entries.remove(entry.key);
+    }
+
+    /** Removes the entries of a cache of which no node has a copy, except those with changes in flight. */
+    void forget(CacheName cache) {
+        entries.values().removeIf(entry -> {
+            boolean isForgotten = entry.key.cache().equals(cache) && entry.isIdle();
+            if (isForgotten) {
+                entry.grants = new long[0]; // ends the resending of its downgrades
+            }
+            return isForgotten;
+        });
     }
 
     /** The node has no copies any more. Visits each entry that was waiting for its acknowledgement. */

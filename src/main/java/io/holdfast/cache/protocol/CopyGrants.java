@@ -12,19 +12,26 @@ final class CopyGrants {
     private final HomeEffects effects;
     private final NodeLeases leases;
     private final BulkInvalidations bulkInvalidations;
+    private final Downgrades downgrades;
     private long lastGrant;
 
-    CopyGrants(long term, HomeEffects effects, NodeLeases leases, BulkInvalidations bulkInvalidations) {
+    CopyGrants(
+            long term,
+            HomeEffects effects,
+            NodeLeases leases,
+            BulkInvalidations bulkInvalidations,
+            Downgrades downgrades) {
         this.term = term;
         this.effects = effects;
         this.leases = leases;
         this.bulkInvalidations = bulkInvalidations;
+        this.downgrades = downgrades;
     }
 
     /** Grants a copy; null if the node must not keep one now. */
     @Nullable
     CopyGrant give(Entry entry, Lease lease, long nowMillis) {
-        return mayKeep(entry, nowMillis) ? give(entry, lease) : null;
+        return mayKeep(entry, nowMillis) ? grant(entry, lease, nowMillis) : null;
     }
 
     private boolean mayKeep(Entry entry, long nowMillis) {
@@ -33,12 +40,13 @@ final class CopyGrants {
                 && !bulkInvalidations.isUnderWay(entry.key.cache());
     }
 
-    private CopyGrant give(Entry entry, Lease lease) {
+    private CopyGrant grant(Entry entry, Lease lease, long nowMillis) {
         // A node is not the only holder if others have requested a refresh: it would soon have to be downgraded.
         boolean alone = !entry.hasRefreshRequests() && (entry.holders() & ~(1L << lease.index)) == 0;
-        if (!alone && entry.alone >= 0 && entry.alone != lease.index) {
-            var other = leases.at(entry.alone);
-            effects.send(other.node, new Downgrade(entry.key, term, entry.grant(entry.alone)));
+        int owner = entry.alone;
+        if (!alone && owner >= 0) {
+            var order = new Downgrade(entry.key, term, entry.grant(owner));
+            downgrades.send(leases.at(owner).node, order, () -> entry.isHeldBy(owner), nowMillis);
         }
         entry.alone = alone ? lease.index : -1;
         entry.grant(lease.index, ++lastGrant);
@@ -72,7 +80,11 @@ final class CopyGrants {
                         refreshRequest,
                         new CopyGrant(term, lastGrant, lease.incarnation, false));
             } else {
-                effects.answer(lease.node, entry.key, refreshRequest, mayKeep && isLive ? give(entry, lease) : null);
+                effects.answer(
+                        lease.node,
+                        entry.key,
+                        refreshRequest,
+                        mayKeep && isLive ? grant(entry, lease, nowMillis) : null);
             }
         }
     }

@@ -16,6 +16,8 @@ public interface CopyStore<V> {
     @Nullable
     CachedCopy<V> get(CacheKey key);
 
+    Iterable<CachedCopy<V>> all();
+
     void put(CacheKey key, CachedCopy<V> cachedCopy);
 
     /** Removes and returns the copy; null if there is none. */

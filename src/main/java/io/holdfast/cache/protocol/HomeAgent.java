@@ -8,6 +8,7 @@ import io.holdfast.cache.protocol.MessageToHome.Evicted;
 import io.holdfast.cache.protocol.MessageToHome.Invalidated;
 import io.holdfast.cache.protocol.MessageToHome.TagsInvalidated;
 import io.holdfast.cache.protocol.MessageToHome.Use;
+import io.holdfast.cache.protocol.MessageToNode.Downgrade;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +35,7 @@ public final class HomeAgent {
     private final CopyDirectory directory = new CopyDirectory();
     private final EntryInvalidations entryInvalidations;
     private final BulkInvalidations bulkInvalidations;
+    private final Downgrades downgrades;
     private final CopyGrants copyGrants;
     private final Map<Long, Change> changes = new LinkedHashMap<>();
     private long lastChangeNumber;
@@ -48,7 +50,8 @@ public final class HomeAgent {
         this.leases = new NodeLeases(settings.leaseMillis());
         this.entryInvalidations = new EntryInvalidations(term, effects, leases);
         this.bulkInvalidations = new BulkInvalidations(term, effects);
-        this.copyGrants = new CopyGrants(term, effects, leases, bulkInvalidations);
+        this.downgrades = new Downgrades(effects);
+        this.copyGrants = new CopyGrants(term, effects, leases, bulkInvalidations, downgrades);
     }
 
     public long term() {
@@ -56,7 +59,8 @@ public final class HomeAgent {
     }
 
     /**
-     * Registers a node that had a lease when this home took over: it may have copies of all entries.
+     * Registers a node that had a lease when this home took over: it may have copies of all entries. They are all
+     * downgraded, because this home does not know which are exclusive.
      *
      * @param leaseMillis how long to rely on the lease after a renewal is applied; longer than the node itself does
      */
@@ -66,6 +70,7 @@ public final class HomeAgent {
             throw new IllegalStateException("more nodes have leases than a home can track");
         }
         directory.inherit(lease.index);
+        downgrades.send(node, Downgrade.ofEarlierTerms(term), () -> leases.live(node, incarnation) != null, nowMillis);
     }
 
     /** Registers a newly committed lease, timed as in {@link #inherit}. The node has no copies from earlier leases. */
@@ -259,6 +264,11 @@ public final class HomeAgent {
         }
     }
 
+    /** A node has acknowledged a downgrade. */
+    public void downgraded(String node, Downgrade order) {
+        downgrades.acknowledged(node, order);
+    }
+
     /** A node has evicted a copy. Ignored if it has been granted another since. */
     public void evicted(String node, Evicted hint) {
         var lease = leases.find(node);
@@ -346,14 +356,21 @@ public final class HomeAgent {
                 entry.round = 0;
             }
         }
+        for (var sweep : change.invalidationScope.sweeps()) {
+            // All copies were dropped before the change was proposed, and none has been granted since.
+            if (sweep.deletesCache() && change.isProposed) {
+                directory.forget(sweep.cache());
+            }
+        }
         bulkInvalidations.end(change);
     }
 
-    /** Resends unacknowledged invalidations and ends expired leases. Must be called many times per lease duration. */
+    /** Resends unacknowledged messages and ends expired leases. Must be called many times per lease duration. */
     public void tick(long nowMillis) {
         leases.tick(nowMillis);
         entryInvalidations.tick(changes.values(), settings.resendMillis(), nowMillis);
         bulkInvalidations.tick(leases, settings.resendMillis(), nowMillis);
+        downgrades.tick(settings.resendMillis(), nowMillis);
         leases.ended(
                 nowMillis,
                 settings.resendMillis(),

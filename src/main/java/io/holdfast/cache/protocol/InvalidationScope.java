@@ -20,8 +20,13 @@ public record InvalidationScope(
         sweeps = List.copyOf(sweeps);
     }
 
-    /** @param tags if empty, every entry of the cache is in scope */
-    public record Sweep(CacheName cache, List<String> tags) {
+    /**
+     * The entries of a cache that have one of the tags.
+     *
+     * @param tags if empty, every entry of the cache is in scope
+     * @param deletesCache whether the cache itself is deleted; only without tags
+     */
+    public record Sweep(CacheName cache, List<String> tags, boolean deletesCache) {
 
         public Sweep {
             tags = List.copyOf(tags);

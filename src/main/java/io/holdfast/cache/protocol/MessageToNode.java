@@ -29,6 +29,17 @@ public sealed interface MessageToNode {
         }
     }
 
-    /** The copy under this grant is no longer the only one. A hint: correctness does not depend on it. */
-    record Downgrade(CacheKey key, long term, long grant) implements MessageToNode {}
+    /**
+     * The copy under this grant or an earlier one is no longer the only one. The values that nodes return do not depend
+     * on it.
+     */
+    record Downgrade(CacheKey key, long term, long grant) implements MessageToNode {
+
+        private static final CacheKey ANY = new CacheKey(new CacheName("any"), "any");
+
+        /** Returns a downgrade that only announces a term: no grant has the number 0, so its key is irrelevant. */
+        static Downgrade ofEarlierTerms(long term) {
+            return new Downgrade(ANY, term, 0);
+        }
+    }
 }

@@ -513,6 +513,19 @@ class CoherentEntryAccessTest {
     }
 
     @Test
+    void exclusiveCopyOfTheOldHomeDoesNotStayBesideASharedOne() {
+        cluster.store(key("a"), "red");
+        var writer = follower(cluster.ports.leader());
+        var reader = cluster.ports.leader();
+        assertThat(cluster.cached(writer, "a").copyState()).isEqualTo('E');
+
+        cluster.ports.handOver(writer);
+        cluster.cached(reader, "a");
+
+        await(() -> state(writer) + state(reader), "SS"::equals);
+    }
+
+    @Test
     void idleNodesLetTheirLeasesExpireAndAppendNothing() throws IOException {
         useOwnCluster(NEAR_BYTES, SHORT_LEASE);
         cluster.store(key("a"), "red");

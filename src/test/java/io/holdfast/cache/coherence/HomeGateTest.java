@@ -225,6 +225,21 @@ class HomeGateTest {
     }
 
     @Test
+    void droppedCacheLeavesNothingInTheDirectory() throws Exception {
+        home.answerRead(new CoherenceMessage.Read("data-0", "n2", A, LEASE, null));
+        assertThat(home.known()).isOne();
+        var drop = new Request(null, 0, null, new CacheCommand.Drop(A.cache(), 1));
+        var admitted = CompletableFuture.supplyAsync(() -> home.admit(drop, Payload.NONE));
+        var order = (MessageToNode.InvalidateTags) orders.poll(5, TimeUnit.SECONDS);
+        var done = new MessageToHome.TagsInvalidated(order.term(), order.round());
+        home.done("n2", new CoherenceMessage.Done(List.of(), List.of(done)));
+
+        admitted.get(5, TimeUnit.SECONDS).applied(false);
+
+        assertThat(home.known()).isZero();
+    }
+
+    @Test
     void largestBatchFitsInOneMessage() throws Exception {
         var tags = Collections.nCopies(CacheLimits.TAGS_MAX, "\u20ac".repeat(CacheLimits.TAG_LENGTH_MAX));
         int most = CopyRefresh.WEIGHT_MAX - new CachedValue(Group.entryLookup(0, tags), 0).weight();

@@ -41,6 +41,11 @@ class CacheAgentTest {
         }
 
         @Override
+        public Iterable<CachedCopy<String>> all() {
+            return cachedCopies.values();
+        }
+
+        @Override
         public void put(CacheKey key, CachedCopy<String> cachedCopy) {
             cachedCopies.put(key, cachedCopy);
         }
@@ -287,6 +292,43 @@ class CacheAgentTest {
 
         assertThat(afterAnother).isEqualTo(CopyState.EXCLUSIVE);
         assertThat(cachedCopy.state()).isEqualTo(CopyState.SHARED);
+    }
+
+    @Test
+    void downgradeOfALaterGrantThatNeverArrivedMakesACopyShared() {
+        var cachedCopy = kept(A, grant(1, true));
+        node.abandon(begun(A));
+
+        node.downgrade(new Downgrade(A, TERM, 2));
+
+        assertThat(cachedCopy.state()).isEqualTo(CopyState.SHARED);
+    }
+
+    @Test
+    void downgradeThatOvertakesItsGrantMakesTheCopyShared() {
+        var read = begun(A);
+        var write = node.beginWrite(List.of(B), 10);
+
+        node.downgrade(new Downgrade(A, TERM, 1));
+        node.downgrade(new Downgrade(B, TERM, 2));
+
+        assertThat(Stream.of(
+                        node.filled(read, answer(grant(1, true)), 20),
+                        node.written(write, B, answer(grant(2, true)), 20)))
+                .extracting(CachedCopy::state)
+                .containsOnly(CopyState.SHARED);
+        assertThat(kept(A, grant(3, true)).state()).as("a later copy").isEqualTo(CopyState.EXCLUSIVE);
+    }
+
+    @Test
+    void copiesOfAnEarlierHomeBecomeSharedAndStayReadable() {
+        var earlier = kept(A, grant(1, true));
+
+        var later = kept(B, new CopyGrant(TERM + 1, 1, LEASE, true));
+
+        assertThat(earlier.state()).isEqualTo(CopyState.SHARED);
+        assertThat(node.isReadable(earlier, NOW)).isTrue();
+        assertThat(later.state()).isEqualTo(CopyState.EXCLUSIVE);
     }
 
     @Test

@@ -25,10 +25,10 @@ class CacheSimulationTest {
     private static final Seeds SEEDS = Seeds.count(300)
             .thorough(1_000)
             .soak(100_000)
-            .including(101, 118, 125, 159, 220, 249, 280, 468, 594, 1_606);
+            .including(118, 137, 143, 162, 220, 221, 249, 441, 991, 1_529, 1_566);
 
     private static final Seeds CLIENT_SEEDS =
-            Seeds.count(300).thorough(1_000).soak(100_000).including(74, 124, 156, 169, 207, 247, 1_238);
+            Seeds.count(300).thorough(1_000).soak(100_000).including(180, 431, 531, 833);
     private static final int STEPS = 600;
     private static final int SEARCH_LIMIT = 10_000;
 
@@ -54,6 +54,11 @@ class CacheSimulationTest {
     @Test
     void everyInvariantHoldsUnderRandomFaults() {
         SEEDS.forEach(seed -> SimulatedCaches.run(seed, STEPS, Rules.ALL));
+    }
+
+    @Test
+    void exclusiveCopyDoesNotStayBesideAnother() {
+        SEEDS.forEach(SimulatedCaches::runWithoutWrites);
     }
 
     @Test
@@ -84,6 +89,7 @@ class CacheSimulationTest {
                 .contains("given back", "wished in vain")
                 .contains("confirmed by the asker", "confirmed by others", "not confirmed", "deposed by its own vote")
                 .contains("disk lost", "admitted", "not ready")
+                .contains("at rest: SHARED", "at rest: EXCLUSIVE")
                 .contains("lost", "repeated");
     }
 

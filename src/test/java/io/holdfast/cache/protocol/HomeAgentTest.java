@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.holdfast.cache.CacheKey;
+import io.holdfast.cache.CacheName;
 import io.holdfast.cache.protocol.MessageToHome.Evicted;
 import io.holdfast.cache.protocol.MessageToHome.Invalidated;
 import io.holdfast.cache.protocol.MessageToHome.TagsInvalidated;
@@ -120,6 +121,48 @@ class HomeAgentTest {
         assertThat(second).isEqualTo(new CopyGrant(TERM, 2, 2, false));
         assertThat(notes.told).containsExactly("n1");
         assertThat(notes.sent).containsExactly(new Downgrade(A, TERM, 1));
+    }
+
+    @Test
+    void downgradeIsResentUntilItIsAcknowledged() {
+        var order = new Downgrade(A, TERM, read(A, "n1").number());
+        read(A, "n2");
+
+        look(10, 260);
+        home.downgraded("n1", order);
+        look(260, 2_000);
+
+        assertThat(notes.sent).containsExactly(order, order);
+    }
+
+    @Test
+    void downgradeIsNotResentOnceTheCopyIsGone() {
+        read(A, "n1");
+        var evicted = read(B, "n2");
+        read(A, "n3");
+        read(B, "n3");
+        notes.sent.clear();
+
+        home.expired("n1", 1, 10);
+        home.evicted("n2", new Evicted(B, TERM, evicted.number()));
+        look(10, 2_000);
+
+        assertThat(notes.sent).isEmpty();
+    }
+
+    @Test
+    void newHomeAnnouncesItsTermUntilANodeAcknowledgesOrLosesItsLease() {
+        var next = new HomeAgent(TERM + 1, SETTINGS, notes);
+        var order = Downgrade.ofEarlierTerms(TERM + 1);
+        List.of("n1", "n2", "n3").forEach(node -> next.inherit(node, 1, 0, 3_000, 0));
+
+        next.downgraded("n1", order);
+        next.expired("n2", 1, 10);
+        next.downgraded("n3", Downgrade.ofEarlierTerms(TERM));
+        next.tick(200);
+
+        assertThat(notes.told).containsExactly("n1", "n2", "n3", "n3");
+        assertThat(notes.sent).containsOnly(order);
     }
 
     @Test
@@ -276,6 +319,30 @@ class HomeAgentTest {
     }
 
     @Test
+    void writerThatHasMissedItsDowngradeWaitsForTheOtherCopy() {
+        var exclusive = read(A, "n1");
+        read(A, "n2");
+
+        home.change(by("n1", A, List.of(new InvalidationScope.Dropped(A, TERM, exclusive.number()))), 10);
+
+        assertThat(home.view(A).awaited()).containsExactly("n2");
+        assertThat(notes.free).isEmpty();
+    }
+
+    @Test
+    void writerWithAnExclusiveCopyOfAnEarlierHomeWaitsForAllCopies() {
+        var next = new HomeAgent(TERM + 1, SETTINGS, notes);
+        next.inherit("n1", 1, 0, 3_000, 0);
+        next.opened("n2", 2, 0, 3_000, 0);
+        next.grantCopy(A, "n2", 2, 10);
+
+        next.change(by("n1", A, List.of(new InvalidationScope.Dropped(A, TERM, 1))), 10);
+
+        assertThat(next.view(A).awaited()).containsExactly("n1", "n2");
+        assertThat(notes.free).isEmpty();
+    }
+
+    @Test
     void writerWithANewerCopyIsInvalidated() {
         var old = read(A, "n1");
         read(A, "n1");
@@ -309,7 +376,8 @@ class HomeAgentTest {
         next.change(of(A), 10);
 
         assertThat(next.view(B).holders()).containsExactly("n1");
-        assertThat(notes.told).containsExactly("n1");
+        assertThat(notes.told).containsOnly("n1");
+        assertThat(notes.invalidation(0).key()).isEqualTo(A);
         assertThat(notes.free).isEmpty();
     }
 
@@ -393,7 +461,8 @@ class HomeAgentTest {
 
     @Test
     void purgeInvalidatesAllNodesAndLocksTheCacheUntilApplied() {
-        var purge = new InvalidationScope(List.of(), List.of(new InvalidationScope.Sweep(CACHE, List.of("t"))), null);
+        var purge = new InvalidationScope(
+                List.of(), List.of(new InvalidationScope.Sweep(CACHE, List.of("t"), false)), null);
         long changeNumber = home.change(purge, 10);
         long round = ((InvalidateTags) notes.sent.getFirst()).round();
         List.of("n1", "n2").forEach(node -> home.tagsInvalidated(node, new TagsInvalidated(TERM, round), 20));
@@ -406,6 +475,41 @@ class HomeAgentTest {
         assertThat(whileProposed).isNull();
         assertThat(waited).containsExactly(CACHE);
         assertThat(read(A, "n1")).isNotNull();
+    }
+
+    private long beginDeletion() {
+        var sweep = new InvalidationScope.Sweep(CACHE, List.of(), true);
+        return home.change(new InvalidationScope(List.of(), List.of(sweep), null), 10);
+    }
+
+    @Test
+    void deletedCacheLeavesOnlyEntriesWithChangesInFlight() {
+        var other = new CacheKey(new CacheName("other"), "a");
+        read(other, "n1");
+        read(A, "n1");
+        read(A, "n2");
+        home.change(of(B), 10);
+        long deletion = beginDeletion();
+        long round = ((InvalidateTags) notes.sent.getLast()).round();
+        List.of("n1", "n2", "n3").forEach(node -> home.tagsInvalidated(node, new TagsInvalidated(TERM, round), 20));
+        notes.sent.clear();
+
+        home.applied(deletion, true, 20);
+        look(20, 2_000);
+
+        assertThat(home.known()).isEqualTo(2);
+        assertThat(home.view(other).holders()).containsExactly("n1");
+        assertThat(home.view(B).changes()).isOne();
+        assertThat(notes.sent).as("resent downgrades").isEmpty();
+    }
+
+    @Test
+    void deletionThatIsWithdrawnBeforeAllAcknowledgementsKeepsTheHolders() {
+        read(A, "n1");
+
+        home.withdrawn(beginDeletion());
+
+        assertThat(home.view(A).holders()).containsExactly("n1");
     }
 
     private void invalidateUnreadCopies() {
@@ -504,7 +608,9 @@ class HomeAgentTest {
     @Test
     void nodeThatIgnoresAPurgeIsUnresponsive() {
         home.change(
-                new InvalidationScope(List.of(), List.of(new InvalidationScope.Sweep(CACHE, List.of("t"))), null), 10);
+                new InvalidationScope(
+                        List.of(), List.of(new InvalidationScope.Sweep(CACHE, List.of("t"), false)), null),
+                10);
         look(10, 3_010);
 
         assertThat(home.isUnresponsive("n1", 3_009)).isFalse();

@@ -32,6 +32,8 @@ sealed interface Letter {
 
     record Down(String node, MessageToNode order) implements Letter {}
 
+    record Downgraded(String node, MessageToNode.Downgrade order) implements Letter {}
+
     record Up(String node, MessageToHome word) implements Letter {}
 
     record Renewal(String node, SimulatedLog.Order order, long untilMillis) implements Letter {}

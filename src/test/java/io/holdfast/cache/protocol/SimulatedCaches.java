@@ -23,6 +23,9 @@ final class SimulatedCaches {
     private static final int LETTERS_MAX = 60;
     private static final long TIMEOUT_MILLIS = 200;
 
+    /** The rounds without faults after which a home has resent every lost message. */
+    private static final int RESEND_ROUNDS = 2;
+
     private final SeededRandom random;
     private final Rules rules;
     private final SimulatedLog log;
@@ -45,9 +48,9 @@ final class SimulatedCaches {
     private final boolean[] allowed = new boolean[9];
 
     private final int late;
-    private final int lossy;
+    private int lossy;
     private final int repeating;
-    private final int writing;
+    private int writing;
     /** The committed state before the last log entry. */
     private Map<CacheKey, Content> before = Map.of();
 
@@ -89,14 +92,33 @@ final class SimulatedCaches {
         return run(new SimulatedCaches(seed, Rules.ALL, 2, without), steps);
     }
 
-    private static Map<String, Integer> run(SimulatedCaches world, int steps) {
-        for (int i = 0; i < steps; i++) {
-            world.step();
-            world.clients.step();
-            world.look();
+    /**
+     * Like {@link #run}, but short, with more losses and an election, and without the writes that would soon remove a
+     * copy in the wrong state.
+     */
+    static Map<String, Integer> runWithoutWrites(long seed) {
+        var world = new SimulatedCaches(seed, Rules.ALL, 0, null);
+        world.lossy = 20;
+        world.writing = 0;
+        world.advance(20 + world.random.below(180));
+        if (world.random.percent(50)) {
+            world.elect();
         }
+        return run(world, world.random.below(100));
+    }
+
+    private static Map<String, Integer> run(SimulatedCaches world, int steps) {
+        world.advance(steps);
         world.end();
         return world.seen;
+    }
+
+    private void advance(int steps) {
+        for (int i = 0; i < steps; i++) {
+            step();
+            clients.step();
+            look();
+        }
     }
 
     private SimulatedNode newNode(int number) {
@@ -138,8 +160,10 @@ final class SimulatedCaches {
     }
 
     private void read() {
-        var node = random.pick(nodes);
-        var key = key();
+        read(random.pick(nodes), key());
+    }
+
+    private void read(SimulatedNode node, CacheKey key) {
         if (node.pausedUntil > now) {
             return;
         }
@@ -160,9 +184,9 @@ final class SimulatedCaches {
         if (node.pausedUntil > now || network.size() > LETTERS_MAX) {
             return;
         }
-        if (random.percent(8)) {
+        if (random.percent(10)) {
             var purge = new CacheAgent.Write(List.of(), -1, 0, now, List.of());
-            send(new Letter.Put(node.name, purge, new Order.Purge(++lastWrite)));
+            send(new Letter.Put(node.name, purge, new Order.Purge(++lastWrite, random.percent(20))));
             return;
         }
         var key = key();
@@ -246,8 +270,11 @@ final class SimulatedCaches {
                     var word = node(down.node()).follow(down.order(), now);
                     if (word != null) {
                         clients.acknowledge(node(down.node()), down.order(), new Letter.Up(down.node(), word));
+                    } else if (down.order() instanceof MessageToNode.Downgrade order) {
+                        send(new Letter.Downgraded(down.node(), order));
                     }
                 });
+            case Letter.Downgraded done -> homes.forEach(home -> home.controller.downgraded(done.node(), done.order()));
             case Letter.Up up ->
                 homes.stream()
                         .filter(home ->
@@ -582,7 +609,24 @@ final class SimulatedCaches {
         }
     }
 
-    /** Stops injecting faults, and checks that all pending changes complete. */
+    /** Checks that an exclusive or modified copy is the only readable one, provided that no message is in flight. */
+    private void checkStatesAtRest() {
+        if (!network.isEmpty() || !held.isEmpty()) {
+            return;
+        }
+        for (var key : Keys.ALL) {
+            var states = new TreeMap<String, CopyState>();
+            nodes.stream()
+                    .filter(node -> node.canRead(key, now))
+                    .forEach(node -> states.put(node.name, node.lines().get(key).state()));
+            if (states.size() > 1 && states.values().stream().anyMatch(state -> state != CopyState.SHARED)) {
+                throw new InvariantViolation("the copies of " + key + " stay " + states);
+            }
+            states.values().forEach(state -> note("at rest: " + state));
+        }
+    }
+
+    /** Stops injecting faults, and checks that all pending changes complete and the states of copies become legal. */
     private void end() {
         calm = true;
         nodes.forEach(node -> node.pausedUntil = 0);
@@ -590,6 +634,14 @@ final class SimulatedCaches {
             for (int i = 0; i < 200 && !network.isEmpty(); i++) {
                 deliver();
                 look();
+            }
+            // A run without a rule must reveal a wrong value, and not merely a wrong state.
+            if (round >= RESEND_ROUNDS && rules.equals(Rules.ALL)) {
+                checkStatesAtRest();
+            }
+            if (round == 10) {
+                // Further copies appear beside those that have outlasted the faults.
+                Keys.ALL.forEach(key -> nodes.forEach(node -> read(node, key)));
             }
             while (!log.tail().isEmpty()) {
                 commit();

@@ -201,11 +201,10 @@ final class SimulatedHome implements HomeEffects {
             }
             var writer = new InvalidationScope.Writer(put.node(), put.write().incarnation(), dropped);
             change(put, new InvalidationScope(List.of(write.key()), List.of(), writer), now);
-        } else {
-            change(
-                    put,
-                    new InvalidationScope(List.of(), List.of(new InvalidationScope.Sweep(Keys.CACHE, TAGS)), null),
-                    now);
+        } else if (put.order() instanceof Order.Purge purge) {
+            boolean deletesCache = purge.deletesCache();
+            var sweep = new InvalidationScope.Sweep(Keys.CACHE, deletesCache ? List.of() : TAGS, deletesCache);
+            change(put, new InvalidationScope(List.of(), List.of(sweep), null), now);
         }
         acknowledgeFalsely();
     }

@@ -27,7 +27,8 @@ final class SimulatedLog {
         /** @param id the request id, used to detect retries */
         record Write(long id, CacheKey key, boolean deletes, boolean tagged, boolean ages) implements Order {}
 
-        record Purge(long id) implements Order {}
+        /** @param deletesCache whether all entries are removed, and not only those with a tag */
+        record Purge(long id, boolean deletesCache) implements Order {}
 
         record End(CacheKey key, long version) implements Order {}
 
@@ -126,7 +127,7 @@ final class SimulatedLog {
 
     private Effect purge(Entry entry, Order.Purge purge) {
         if (answered.putIfAbsent(purge.id(), sequence) == null) {
-            contents.replaceAll((_, content) -> content.tagged() && !content.isGone()
+            contents.replaceAll((_, content) -> (purge.deletesCache() || content.tagged()) && !content.isGone()
                     ? new Content(sequence, true, false, Long.MAX_VALUE)
                     : content);
         }

@@ -36,6 +36,11 @@ final class SimulatedNode {
         }
 
         @Override
+        public Iterable<CachedCopy<Content>> all() {
+            return cachedCopies.values();
+        }
+
+        @Override
         public void put(CacheKey key, CachedCopy<Content> cachedCopy) {
             cachedCopies.put(key, cachedCopy);
         }
@@ -47,7 +52,9 @@ final class SimulatedNode {
 
         @Override
         public void removeTagged(CacheName cache, List<String> tags) {
-            cachedCopies.values().removeIf(cachedCopy -> cachedCopy.value().tagged());
+            cachedCopies
+                    .values()
+                    .removeIf(cachedCopy -> tags.isEmpty() || cachedCopy.value().tagged());
         }
 
         @Override
