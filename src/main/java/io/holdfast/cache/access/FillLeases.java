@@ -4,6 +4,7 @@ import io.holdfast.cache.CacheCommand.GrantFill;
 import io.holdfast.cache.CacheCommand.ReturnFill;
 import io.holdfast.cache.CacheCommand.Write;
 import io.holdfast.cache.CacheKey;
+import io.holdfast.cache.CacheName;
 import io.holdfast.cache.CacheQuery.OfEntry;
 import io.holdfast.cache.CacheQueryResult.EntryLookup;
 import io.holdfast.cache.CacheQueryResult.Kind;
@@ -26,6 +27,7 @@ import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * entry. The same holds for the leases that all clients get after {@linkplain FailedLoads repeated failures}. A fill is
  * accepted only from the principal that obtained the lease, and in the same term.
  */
-public final class FillLeases implements LeaderResponder, UsageSource {
+public final class FillLeases implements LeaderResponder, UsageSource, EntryTable {
 
     /**
      * Maximum number of tracked leases. Beyond it, leases are discarded, so several clients may load the same entry.
@@ -237,6 +239,11 @@ public final class FillLeases implements LeaderResponder, UsageSource {
     private Refused refuse(Reason reason) {
         refused.incrementAndGet();
         return new Refused(reason, 0);
+    }
+
+    @Override
+    public void retain(Predicate<CacheName> exists) {
+        EntryTable.retain(given.keySet(), exists);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.holdfast.cache.access;
 import io.holdfast.cache.CacheCommand.EndLookup;
 import io.holdfast.cache.CacheCommand.GrantLookup;
 import io.holdfast.cache.CacheKey;
+import io.holdfast.cache.CacheName;
 import io.holdfast.cache.CacheQuery.OfEntry;
 import io.holdfast.cache.CacheQuery.OfPart;
 import io.holdfast.cache.CacheQueryResult.EntryLookup;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * changes. All of this is soft state: an entry is loaded only if its key has not changed since the lookup, which the
  * replicated state checks.
  */
-public final class LookupLeases implements LeaderResponder, UsageSource {
+public final class LookupLeases implements LeaderResponder, UsageSource, EntryTable {
 
     /** Maximum number of tracked keys. Beyond it, keys are discarded and must be looked up in the store again. */
     static final int KEYS_MAX = 100_000;
@@ -111,6 +113,11 @@ public final class LookupLeases implements LeaderResponder, UsageSource {
             return command.found() ? null : new IssuedLease(last.lookup(), last.endNanos(), true);
         });
         return new NotStored();
+    }
+
+    @Override
+    public void retain(Predicate<CacheName> exists) {
+        EntryTable.retain(given.keySet(), exists);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.holdfast.cache.CacheCommand.NoteMissing;
 import io.holdfast.cache.CacheCommand.Reload;
 import io.holdfast.cache.CacheEvent.EntryTopic;
 import io.holdfast.cache.CacheKey;
+import io.holdfast.cache.CacheName;
 import io.holdfast.cache.CacheResult.FillPending;
 import io.holdfast.cache.CacheResult.LookupGranted;
 import io.holdfast.cache.CacheResult.NotStored;
@@ -29,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * up there when it is read. One reader in the whole cluster does that and loads the entry into the cache, unless the
  * key has changed since.
  */
-public final class ReadThrough implements EntryAccess {
+public final class ReadThrough implements EntryAccess, EntryTable {
 
     /** How long a granted lookup keeps other nodes from asking the store. */
     private static final long LOOKUP_MILLIS = 3_000;
@@ -225,6 +227,11 @@ public final class ReadThrough implements EntryAccess {
 
     private Result submit(int home, CacheCommand command) {
         return entryAccess.change(home, Request.unkeyed(command)).result();
+    }
+
+    @Override
+    public void retain(Predicate<CacheName> exists) {
+        EntryTable.retain(missing.keySet(), exists);
     }
 
     private void noteMissing(CacheKey key, long upTo) {

@@ -4,7 +4,6 @@ import io.holdfast.cache.access.BackingStore;
 import io.holdfast.cache.access.ClientLeases;
 import io.holdfast.cache.access.CoherenceInspector;
 import io.holdfast.cache.access.CountersByCache;
-import io.holdfast.cache.access.EntryAccess;
 import io.holdfast.cache.access.EntryRouter;
 import io.holdfast.cache.access.ReadThrough;
 import io.holdfast.cache.access.VictimSelection;
@@ -132,7 +131,7 @@ class CoherenceConfiguration {
     }
 
     @Bean
-    EntryAccess entryAccess(
+    ReadThrough entryAccess(
             CoherentGroups groups,
             SuspendAwareClock clock,
             EntryRouter entryRouter,

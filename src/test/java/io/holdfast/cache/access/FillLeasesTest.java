@@ -103,6 +103,18 @@ class FillLeasesTest {
     }
 
     @Test
+    void leaseIsDiscardedWithItsCache() {
+        var lease = granted();
+
+        desk.retain(_ -> true);
+        var whileItExists = ask();
+        desk.retain(_ -> false);
+
+        assertThat(whileItExists).isInstanceOf(FillPending.class);
+        assertThat(fill(lease)).isEqualTo(VOID);
+    }
+
+    @Test
     void oneClientGetsTheLeaseAndOthersGetItsRemainingTime() {
         granted();
         nanos = 4 * SECONDS;

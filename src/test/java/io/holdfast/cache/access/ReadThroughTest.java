@@ -11,6 +11,7 @@ import io.holdfast.cache.partition.CachePrimitive;
 import io.holdfast.core.Request;
 import io.holdfast.web.ReplicaDataGroups;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ReadThroughTest {
@@ -32,28 +33,47 @@ class ReadThroughTest {
         }
     };
 
+    private final LookupLeases leases = new LookupLeases();
+    private final ReplicaDataGroups groups = new ReplicaDataGroups(1, List.of(CachePrimitive.CACHE), List.of(leases));
+    private final EntryRouter router = new EntryRouter(groups);
+    private final ReadThrough access = new ReadThrough(new DirectEntryAccess(router), router, emptyStore);
+
+    @BeforeEach
+    void configure() {
+        var settings = new CacheSettings(1_000, Freshness.NEVER_EXPIRES, 0, 60_000, CacheSettings.Backing.REDIS);
+        access.change(0, new Request(null, 0, null, new CacheCommand.Configure(USERS, 1, 1, settings, 1_000)));
+    }
+
+    @Test
+    void missesAreDiscardedWithTheirCache() {
+        read(0);
+        List.of(leases, access).forEach(table -> table.retain(USERS::equals));
+        read(0);
+        assertThat(lookups).isOne();
+
+        List.of(leases, access).forEach(table -> table.retain(_ -> false));
+        read(0);
+
+        assertThat(lookups).isEqualTo(2);
+    }
+
     /** Both the reading node and the leader remember a miss, so both must have dropped it. */
     @Test
     void missIsLookedUpAgainAfterTooManyOthers() {
-        var groups = new ReplicaDataGroups(1, List.of(CachePrimitive.CACHE), List.of(new LookupLeases()));
-        var router = new EntryRouter(groups);
-        var access = new ReadThrough(new DirectEntryAccess(router), router, emptyStore);
-        var settings = new CacheSettings(1_000, Freshness.NEVER_EXPIRES, 0, 60_000, CacheSettings.Backing.REDIS);
-        access.change(0, new Request(null, 0, null, new CacheCommand.Configure(USERS, 1, 1, settings, 1_000)));
         for (int i = 0; i < LookupLeases.KEYS_MAX; i++) {
-            read(access, i);
+            read(i);
             groups.group(0).forget();
         }
-        read(access, 0);
+        read(0);
         assertThat(lookups).isEqualTo(LookupLeases.KEYS_MAX);
 
-        read(access, LookupLeases.KEYS_MAX);
+        read(LookupLeases.KEYS_MAX);
 
-        assertThat(read(access, 0).state()).isEqualTo(ReadResult.State.MISSING);
+        assertThat(read(0).state()).isEqualTo(ReadResult.State.MISSING);
         assertThat(lookups).isEqualTo(LookupLeases.KEYS_MAX + 2);
     }
 
-    private static ReadResult read(EntryAccess access, int key) {
+    private ReadResult read(int key) {
         return access.read(new CacheKey(USERS, "key" + key), ReadConsistency.LINEARIZABLE);
     }
 }
