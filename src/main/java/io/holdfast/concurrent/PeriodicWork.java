@@ -65,7 +65,7 @@ public enum PeriodicWork {
     SHARD_RECONCILER(Lane.CATALOGS, 1_000),
     /** Aligns the partitions with the catalog of caches. */
     CACHE_RECONCILER(Lane.CATALOGS, 1_000),
-    /** Drops the counters of deleted caches. */
+    /** Drops the counters and soft state of deleted caches. */
     CACHE_COUNTERS(Lane.CATALOGS, 10_000),
 
     /** Records when findings began. */

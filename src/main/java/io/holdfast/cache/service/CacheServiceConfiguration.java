@@ -5,6 +5,7 @@ import io.holdfast.cache.access.BackingStore;
 import io.holdfast.cache.access.CoherenceInspector;
 import io.holdfast.cache.access.EntryAccess;
 import io.holdfast.cache.access.EntryRouter;
+import io.holdfast.cache.access.EntryTable;
 import io.holdfast.cache.access.FillLeases;
 import io.holdfast.cache.access.LookupLeases;
 import io.holdfast.cache.catalog.CacheCatalogMachine;
@@ -24,6 +25,7 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import org.springframework.beans.factory.ObjectProvider;
@@ -107,9 +109,13 @@ class CacheServiceConfiguration {
 
     /** The local catalog may lag, so a missing cache is looked up linearizably. */
     @Bean
-    PeriodicTask cacheCounterCleanup(PeriodicScheduler scheduler, CacheRouter cacheRouter, CounterCleanup counters) {
+    PeriodicTask deletedCacheCleanup(
+            PeriodicScheduler scheduler, CacheRouter cacheRouter, CounterCleanup counters, List<EntryTable> tables) {
         Predicate<CacheName> exists = cache -> cacheRouter.known(cache) != null || cacheRouter.find(cache) != null;
-        return scheduler.task(PeriodicWork.CACHE_COUNTERS, () -> counters.retain(exists));
+        return scheduler.task(PeriodicWork.CACHE_COUNTERS, () -> {
+            counters.retain(exists);
+            tables.forEach(table -> table.retain(exists));
+        });
     }
 
     @Bean
