@@ -65,8 +65,11 @@ public interface FeatureBound {
     /** The level whose nodes report which kinds of requests they serve. */
     int REQUEST_REPORTS = 10;
 
+    /** The level from which the leases of its holds prolong an implicit session. */
+    int SAFE_DEFAULTS = 11;
+
     /** The highest feature level that this version supports. */
-    int CURRENT = REQUEST_REPORTS;
+    int CURRENT = SAFE_DEFAULTS;
 
     /** The feature level required to read this value. */
     int featureLevel();
