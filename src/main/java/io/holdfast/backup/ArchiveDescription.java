@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param format the version of the archive's layout; the snapshots in it have versions of their own
  * @param cluster the name of the cluster
  * @param clusterId its id
- * @param taken when the backup was requested, in ISO 8601, by the clock of the node that answered
+ * @param taken when the last snapshot was taken, in ISO 8601, rounded down to seconds
  * @param dataGroups the number of its data groups
  */
 public record ArchiveDescription(int format, String cluster, String clusterId, String taken, int dataGroups) {

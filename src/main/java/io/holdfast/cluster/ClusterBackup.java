@@ -29,7 +29,8 @@ public interface ClusterBackup {
     /**
      * Takes a backup. Everything that was acknowledged before the call is in it.
      *
+     * @param wallClock dates the backup, so that a restore can count the time since
      * @throws ClusterException a group has no leader, or a node with its data cannot be reached
      */
-    Archive take();
+    Archive take(WallClock wallClock);
 }

@@ -3,8 +3,12 @@ package io.holdfast.raft;
 import io.holdfast.backup.ArchiveDescription;
 import io.holdfast.backup.ArchiveWriter;
 import io.holdfast.cluster.ClusterBackup;
+import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.cluster.WallClock;
+import io.holdfast.core.Payload;
+import io.holdfast.core.Request;
 import io.holdfast.raft.backup.BackupPace;
 import io.holdfast.raft.backup.CopyRenewal;
 import io.holdfast.raft.backup.SnapshotCopies;
@@ -14,13 +18,16 @@ import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerResponse.SnapshotCopied;
+import io.holdfast.session.SessionCommand.AdvanceSequence;
 import io.holdfast.store.SnapshotCopy;
 import io.holdfast.store.StoreFile;
+import io.holdfast.wire.Codec;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.SequenceInputStream;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -42,6 +49,7 @@ final class SnapshotBackup implements ClusterBackup {
 
     private static final long READ_MILLIS = 30_000;
     private static final long DROP_MILLIS = 1_000;
+    private static final long NO_OP_MILLIS = 5_000;
 
     /** Sends a request to a node; null means the local node. */
     private interface Nodes {
@@ -59,6 +67,7 @@ final class SnapshotBackup implements ClusterBackup {
     private final RoutedDataGroups dataGroups;
     private final Supplier<@Nullable ClusterNode> coordinationLeader;
     private final Nodes nodes;
+    private final PeerRequest noOp;
 
     /**
      * @param own answers the requests to this node
@@ -77,6 +86,8 @@ final class SnapshotBackup implements ClusterBackup {
         this.localGroups = localGroups;
         this.dataGroups = dataGroups;
         this.coordinationLeader = coordinationLeader;
+        var encoded = new Codec(setup.primitives()).encodeRequest(Request.unkeyed(new AdvanceSequence(0)));
+        this.noOp = new PeerRequest.Propose(LocalGroups.COORDINATION, new Payload(encoded), true, Payload.NONE);
         this.nodes = (node, request, timeoutMillis) -> node == null
                 ? own.apply(request)
                 : peerClients
@@ -86,8 +97,7 @@ final class SnapshotBackup implements ClusterBackup {
     }
 
     @Override
-    public Archive take() {
-        var taken = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+    public Archive take(WallClock wallClock) {
         var names = LocalGroups.names(dataGroups.count()).reversed();
         var copies = new ArrayList<CopiedGroup>();
         try {
@@ -96,6 +106,7 @@ final class SnapshotBackup implements ClusterBackup {
             drop(copies);
             throw e;
         }
+        var taken = now(wallClock).truncatedTo(ChronoUnit.SECONDS);
         var description = new ArchiveDescription(
                 ArchiveDescription.FORMAT, cluster, clusterId.get(), taken.toString(), names.size() - 1);
         return new Archive() {
@@ -120,18 +131,36 @@ final class SnapshotBackup implements ClusterBackup {
         };
     }
 
+    /** A slow peer must not fail the backup. */
+    private Instant now(WallClock wallClock) {
+        try {
+            return Instant.ofEpochMilli(wallClock.millis());
+        } catch (ClusterException _) {
+            return clock.instant();
+        }
+    }
+
     /** The node that provides the snapshot: null for this one, if its replica is in service, or else the leader. */
     private @Nullable ClusterNode source(String group) {
         int number = LocalGroups.numberOf(group);
-        // A data group that has never been used needs an entry before it can take a snapshot.
+        // An entry gives the snapshot the current time. A data group that was never used has no snapshot without one.
         var leader =
-                number < 0 ? coordinationLeader.get() : dataGroups.group(number).commitNoOp();
+                number < 0 ? advanceCoordination() : dataGroups.group(number).commitNoOp();
         var local = localGroups.named(group);
         if (local != null && local.isInService()) {
             return null;
         }
         if (leader == null) {
             throw new NoLeaderException("no known node has a replica of " + group);
+        }
+        return leader;
+    }
+
+    /** Returns the leader. If it does not append the entry, the snapshot lacks at most a minute of idle time. */
+    private @Nullable ClusterNode advanceCoordination() {
+        var leader = coordinationLeader.get();
+        if (leader != null) {
+            nodes.ask(leader, noOp, NO_OP_MILLIS);
         }
         return leader;
     }

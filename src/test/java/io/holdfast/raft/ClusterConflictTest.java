@@ -84,7 +84,7 @@ class ClusterConflictTest {
             var original = cluster.raftNode("n1").clusterId();
             var backup = root.resolve("backup.tar");
             try (var archive =
-                            LocalCluster.acrossElections(cluster.raftNode("n1").backup()::take);
+                            LocalCluster.acrossElections(() -> cluster.raftNode("n1").backup().take(System::currentTimeMillis));
                     var out = Files.newOutputStream(backup)) {
                 archive.writeTo(out);
             }

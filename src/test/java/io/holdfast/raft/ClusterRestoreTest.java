@@ -63,7 +63,7 @@ class ClusterRestoreTest {
 
     private Path save(LocalCluster cluster, String node) throws IOException {
         var file = data.resolve("backup-" + ++keys + ".tar");
-        try (var archive = LocalCluster.acrossElections(cluster.raftNode(node).backup()::take);
+        try (var archive = LocalCluster.acrossElections(() -> cluster.raftNode(node).backup().take(System::currentTimeMillis));
                 var out = Files.newOutputStream(file)) {
             archive.writeTo(out);
         }

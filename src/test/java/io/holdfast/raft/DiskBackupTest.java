@@ -67,7 +67,7 @@ class DiskBackupTest {
         try (var cluster = new LocalCluster(root.resolve("old"), 1, PRIMITIVES).startAll()) {
             cluster.group("n1", 0).submit(request(new StoreTestPrimitive.Fill(0, 50, 1_000, 1)));
             token = acquire(cluster, 1);
-            cluster.raftNode("n1").backup().take().close();
+            cluster.raftNode("n1").backup().take(System::currentTimeMillis).close();
             copyAsCrashed(cluster, root.resolve("lagging"));
             for (int key = 40; key < 70; key++) {
                 cluster.group("n1", 0).submit(request(new StoreTestPrimitive.Fill(key, 1, 1_000, 2)));

@@ -167,7 +167,7 @@ class SavedArchiveTest {
         Files.createDirectories(ARCHIVES);
         try (var cluster = cluster(directory, SAVED_GROUPS).startAll()) {
             fill(cluster);
-            try (var backup = cluster.raftNode("n1").backup().take();
+            try (var backup = cluster.raftNode("n1").backup().take(System::currentTimeMillis);
                     var out = new GZIPOutputStream(Files.newOutputStream(ARCHIVES.resolve(number + ".tar.gz")))) {
                 backup.writeTo(out);
             }

@@ -33,7 +33,7 @@ class SnapshotBackupTest {
         var backup = backupOf(Files.write(directory.resolve("snapshot.1_1"), snapshot));
         var file = directory.resolve("backup.tar");
 
-        try (var archive = backup.take();
+        try (var archive = backup.take(System::currentTimeMillis);
                 var out = Files.newOutputStream(file)) {
             archive.writeTo(out);
         }

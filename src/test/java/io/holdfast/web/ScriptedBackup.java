@@ -2,6 +2,7 @@ package io.holdfast.web;
 
 import io.holdfast.cluster.ClusterBackup;
 import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.cluster.WallClock;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Map;
@@ -31,7 +32,7 @@ public final class ScriptedBackup implements ClusterBackup {
     }
 
     @Override
-    public Archive take() {
+    public Archive take(WallClock wallClock) {
         if (refusal != null) {
             throw new NoLeaderException(refusal);
         }

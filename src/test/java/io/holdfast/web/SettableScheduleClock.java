@@ -1,11 +1,11 @@
 package io.holdfast.web;
 
-import io.holdfast.queue.service.ScheduleClock;
+import io.holdfast.cluster.WallClock;
 import java.time.Instant;
 import java.time.InstantSource;
 
 /** The system clock, unless a test has fixed the time. */
-public final class SettableScheduleClock implements ScheduleClock {
+public final class SettableScheduleClock implements WallClock {
 
     private volatile InstantSource source = InstantSource.system();
 

@@ -72,8 +72,8 @@ public final class CronSyntax {
         }
     }
 
-    /** Describes how a valid expression is probably misread; null if there is no such risk, or no expression. */
-    public static @Nullable String warning(@Nullable String cron) {
+    /** Describes how Quartz differs for a valid expression; null if it does not, or there is no expression. */
+    public static @Nullable String quartzDifference(@Nullable String cron) {
         if (cron == null || !cron.contains("?")) {
             return null;
         }

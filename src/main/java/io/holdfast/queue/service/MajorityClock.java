@@ -2,6 +2,7 @@ package io.holdfast.queue.service;
 
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.NodeMessenger;
+import io.holdfast.cluster.WallClock;
 import io.holdfast.core.Payload;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The latest instant that the wall clocks of a majority of the voters have passed. A minority cannot advance it. */
-final class MajorityClock implements ScheduleClock {
+final class MajorityClock implements WallClock {
 
     private static final Duration TIMEOUT = Duration.ofMillis(500);
     private static final long VALID_MILLIS = 1_000;

@@ -3,6 +3,7 @@ package io.holdfast.queue.service;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.NodeChannels;
 import io.holdfast.cluster.NodeRuntime;
+import io.holdfast.cluster.WallClock;
 import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.concurrent.PeriodicWork;
@@ -24,7 +25,7 @@ import org.springframework.context.annotation.Configuration;
 class ScheduleConfiguration {
 
     @Bean
-    ScheduleClock majorityClock(CoordinationGroup coordinationGroup, NodeChannels channels, NodeRuntime runtime) {
+    WallClock majorityClock(CoordinationGroup coordinationGroup, NodeChannels channels, NodeRuntime runtime) {
         Supplier<List<String>> voters = () -> coordinationGroup.view().coordination().peers().stream()
                 .map(peer -> peer.member().node())
                 .distinct()
@@ -33,7 +34,7 @@ class ScheduleConfiguration {
     }
 
     @Bean
-    PeriodicTask scheduleTrigger(PeriodicScheduler scheduler, ShardRouter shardRouter, ScheduleClock clock) {
+    PeriodicTask scheduleTrigger(PeriodicScheduler scheduler, ShardRouter shardRouter, WallClock clock) {
         return new ScheduleTrigger(shardRouter::groups, clock, Thread::startVirtualThread, scheduler).task();
     }
 

@@ -3,6 +3,7 @@ package io.holdfast.queue.service;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.cluster.WallClock;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.FeatureMissingException;
 import io.holdfast.core.NameSyntax;
@@ -36,10 +37,12 @@ import java.time.format.DateTimeFormatterBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -58,14 +61,14 @@ public final class ScheduleOperations {
     public record Target(QueueDefinition queue, DataGroup group, ScheduleId id) {}
 
     private final ShardRouter shardRouter;
-    private final ScheduleClock clock;
+    private final WallClock clock;
     private final FeatureLevel featureLevel;
     private final CatalogQuotas quotas;
     private final int bodyMax;
 
     ScheduleOperations(
             ShardRouter shardRouter,
-            ScheduleClock clock,
+            WallClock clock,
             FeatureLevel featureLevel,
             CatalogQuotas quotas,
             QueueProperties properties) {
@@ -102,10 +105,13 @@ public final class ScheduleOperations {
     }
 
     public ScheduleRow get(Target target) {
+        return find(target).orElseThrow(() -> ScheduleProblems.refused(target.id(), ScheduleRefusal.NO_SCHEDULE));
+    }
+
+    private Optional<ScheduleRow> find(Target target) {
         return read(target.group(), new ListSchedules(target.id(), 1)).rows().stream()
                 .filter(row -> row.id().equals(target.id()))
-                .findFirst()
-                .orElseThrow(() -> ScheduleProblems.refused(target.id(), ScheduleRefusal.NO_SCHEDULE));
+                .findFirst();
     }
 
     /** @param from the first name of the page; null for the first page */
@@ -196,13 +202,24 @@ public final class ScheduleOperations {
         return new SchedulePage(List.of(), null);
     }
 
-    /** Checks that the cluster, and a queue with these settings, can have the schedule. */
-    public void check(QueueSettings settings, ScheduleDefinition definition) {
+    /**
+     * Checks that the cluster, and a queue with these settings, can have the schedule.
+     *
+     * @param stored finds the schedule that the definition replaces, which may keep an ambiguous expression
+     */
+    public void check(QueueSettings settings, ScheduleDefinition definition, Supplier<Optional<ScheduleRow>> stored) {
         if (featureLevel.agreed() < FeatureBound.SCHEDULES) {
             throw new FeatureMissingException("schedules are accepted once every node runs this version");
         }
         ScheduleProblems.requireSupport(settings);
         RequestInput.valid(() -> settings.checkPriority(definition.message()));
+        var cron = definition.timing().cron();
+        var difference = CronSyntax.quartzDifference(cron);
+        if (cron != null
+                && difference != null
+                && stored.get().filter(row -> cron.equals(row.definition().timing().cron())).isEmpty()) {
+            throw ProblemException.badRequest("\"cron\" cannot be " + RequestInput.quoted(cron) + ": " + difference);
+        }
     }
 
     public ScheduleChanged define(
@@ -211,7 +228,7 @@ public final class ScheduleOperations {
             Activity activity,
             long ifVersion,
             DataGroupMutation mutation) {
-        check(target.queue().settings(), definition);
+        check(target.queue().settings(), definition, () -> find(target));
         var command = definition(target, definition, activity, ifVersion);
         // Otherwise the shard could be missing, or belong to a deleted queue of the same name.
         var shard = target.id().shard();

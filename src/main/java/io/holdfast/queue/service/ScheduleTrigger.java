@@ -3,6 +3,7 @@ package io.holdfast.queue.service;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.NoRoomException;
+import io.holdfast.cluster.WallClock;
 import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.concurrent.PeriodicWork;
@@ -44,7 +45,7 @@ final class ScheduleTrigger {
     private record PlanKey(ScheduleDefinition.Timing timing, long due, long catchUpMillis) {}
 
     private final Supplier<List<DataGroup>> groups;
-    private final ScheduleClock clock;
+    private final WallClock clock;
     private final Executor executor;
     private final Set<String> busyGroups = ConcurrentHashMap.newKeySet();
     private final PeriodicTask task;
@@ -52,7 +53,7 @@ final class ScheduleTrigger {
 
     /** @param executor runs each group separately, so that one without a majority does not delay the others */
     ScheduleTrigger(
-            Supplier<List<DataGroup>> groups, ScheduleClock clock, Executor executor, PeriodicScheduler scheduler) {
+            Supplier<List<DataGroup>> groups, WallClock clock, Executor executor, PeriodicScheduler scheduler) {
         this.groups = groups;
         this.clock = clock;
         this.executor = executor;

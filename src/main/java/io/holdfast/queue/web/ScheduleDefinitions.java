@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -142,8 +143,8 @@ final class ScheduleDefinitions implements ScheduleSection {
         public DryRun<ScheduleRequest> dryRun() {
             return (name, requested, _) -> {
                 var definition = converter.parse(requested);
-                schedules.check(queue.settings(), definition);
                 var current = rows.get(ScheduleOperations.name(name));
+                schedules.check(queue.settings(), definition, () -> Optional.ofNullable(current));
                 if (current == null) {
                     add(new ScheduleId(ShardRouter.of(queue, 0), name));
                 }
@@ -159,7 +160,7 @@ final class ScheduleDefinitions implements ScheduleSection {
             boolean staysPaused = current != null && current.status().paused() && requested.paused() == null;
             return Stream.of(
                             staysPaused ? "it stays paused; resume it, or specify \"paused\": false" : null,
-                            CronSyntax.warning(
+                            CronSyntax.quartzDifference(
                                     converter.parse(requested).timing().cron()))
                     .filter(Objects::nonNull)
                     .map(warning -> "schedule " + name + " of " + queue.queue() + ": " + warning)

@@ -35,7 +35,7 @@ record ScheduleRequest(
         @Schema(description = "While the previous message is unfinished: skip (the default) or allow") @Nullable
         String overlap,
 
-        @Schema(description = "How late an occurrence may be sent; by default 1h") @Nullable
+        @Schema(description = "How late an occurrence may be sent; by default 365d") @Nullable
         String catchUp,
 
         @Schema(description = "If omitted, an existing schedule keeps its state, and a new one is active") @Nullable
@@ -44,7 +44,7 @@ record ScheduleRequest(
         @Schema(requiredMode = REQUIRED) @Nullable MessageRequest message) {
 
     static final String UTC = "UTC";
-    static final String CATCH_UP = "1h";
+    static final String CATCH_UP = "365d";
     private static final long SECOND = 1_000;
     private static final Set<String> ZONES = Set.copyOf(ZoneId.getAvailableZoneIds());
 

@@ -73,7 +73,7 @@ record ScheduleView(
         var status = row.status();
         var history = status.history();
         var skips = history.skips();
-        var warning = CronSyntax.warning(settings.cron());
+        var warning = CronSyntax.quartzDifference(settings.cron());
         var message = new MessageId(0, history.lastMessage());
         return new ScheduleView(
                 queue,

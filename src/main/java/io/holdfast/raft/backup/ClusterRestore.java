@@ -197,7 +197,8 @@ public final class ClusterRestore {
             }
             var times = new Times(
                     Instant.parse(archive.description().taken()).toEpochMilli(),
-                    RestoreMark.millisOf(founder.founders().values()));
+                    RestoreMark.millisOf(founder.founders().values()),
+ RestoreMark.agreedMillisOf(founder.founders().values()));
             var peers =
                     founder.founders().keySet().stream().map(members::founder).toList();
             for (var group : LocalGroups.names(founder.dataGroups())) {
@@ -227,8 +228,8 @@ public final class ClusterRestore {
         Files.copy(content, target);
     }
 
-    /** When the backup was taken, and when it is restored. */
-    private record Times(long savedMillis, long restoredMillis) {}
+    /** When the backup was taken, and when it is restored; see {@link RestoredPosition#of}. */
+    private record Times(long savedMillis, long restoredMillis, long agreedMillis) {}
 
     private SnapshotHeader install(Identity founder, String group, Path staged, Times times, List<RaftPeer> peers)
             throws IOException {
@@ -237,7 +238,7 @@ public final class ClusterRestore {
         try (var in = Files.newInputStream(snapshot)) {
             saved = header(snapshot.toString(), in);
         }
-        var position = RestoredPosition.of(saved, times.savedMillis(), times.restoredMillis());
+        var position = RestoredPosition.of(saved, times.savedMillis(), times.restoredMillis(), times.agreedMillis());
         if (group.equals(LocalGroups.COORDINATION)) {
             var living = LocalGroups.living(Scope.COORDINATION, primitives);
             RestoredCoordination.rewrite(snapshot, position, living, new Codec(living));

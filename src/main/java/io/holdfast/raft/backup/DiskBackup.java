@@ -13,6 +13,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -106,14 +107,15 @@ public final class DiskBackup {
         }
         var work = Files.createTempDirectory(parent, archive.getFileName() + ".work-");
         try {
+            var taken = NodeRuntime.PROCESS.clock().instant().truncatedTo(ChronoUnit.SECONDS);
             var selections = new LinkedHashMap<String, Selection>();
             for (var name : names) {
-                var selection = select(name, disks, work);
+                var selection = select(name, disks, work, taken);
                 checkDrop(name, selection.saved(), dropFrom.get(name));
                 selections.put(name, selection);
             }
             var written = work.resolve("archive");
-            AtomicFile.write(written, out -> pack(identity, names, work, out));
+            AtomicFile.write(written, out -> pack(identity, names, taken, work, out));
             if (written.getFileSystem().supportedFileAttributeViews().contains("posix")) {
                 Files.setPosixFilePermissions(written, PosixFilePermissions.fromString("rw-------"));
             }
@@ -140,14 +142,14 @@ public final class DiskBackup {
     }
 
     /** Replays every replica, which also reveals damage, and leaves the most advanced one in the group's directory. */
-    private Selection select(String group, List<NodeDisk> disks, Path work) throws IOException {
+    private Selection select(String group, List<NodeDisk> disks, Path work, Instant taken) throws IOException {
         var candidates = new ArrayList<Candidate>();
         var rejections = new ArrayList<String>();
         Candidate best = null;
         for (var disk : disks.stream().filter(each -> each.hasReplica(group)).toList()) {
             var replayed = Files.createDirectory(work.resolve("candidate"));
             try {
-                var end = disk.replay(group, primitives, replayed);
+                var end = disk.replay(group, primitives, replayed, taken);
                 var candidate = new Candidate(
                         disk.root(), end.last().getTerm(), end.last().getIndex(), end.failed());
                 candidates.add(candidate);
@@ -182,12 +184,7 @@ public final class DiskBackup {
         }
     }
 
-    private static void pack(Identity identity, List<String> names, Path work, OutputStream out) throws IOException {
-        var taken = NodeRuntime.PROCESS
-                .clock()
-                .instant()
-                .truncatedTo(ChronoUnit.SECONDS)
-                .toString();
+    private static void pack(Identity identity, List<String> names, Instant taken, Path work, OutputStream out) throws IOException {
         // The data directory does not record the cluster name.
         var archive = new ArchiveWriter(
                 out,
@@ -195,7 +192,7 @@ public final class DiskBackup {
                         ArchiveDescription.FORMAT,
                         identity.clusterId(),
                         identity.clusterId(),
-                        taken,
+                        taken.toString(),
                         identity.dataGroups()));
         for (var name : names) {
             for (var file : SnapshotCopy.filesIn(work.resolve(name))) {

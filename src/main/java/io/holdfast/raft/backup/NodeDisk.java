@@ -6,6 +6,7 @@ import io.holdfast.core.Primitive;
 import io.holdfast.core.Scope;
 import io.holdfast.raft.backup.DiskBackup.RefusedException;
 import io.holdfast.raft.group.LocalGroups;
+import io.holdfast.raft.log.OutageClock;
 import io.holdfast.raft.storage.DataDirectory;
 import io.holdfast.store.GroupCopy;
 import io.holdfast.store.Identity;
@@ -18,6 +19,7 @@ import io.holdfast.wire.Codec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.apache.ratis.protocol.RaftGroupId;
 
@@ -67,9 +69,10 @@ final class NodeDisk {
      * Replays a replica into a snapshot.
      *
      * @param target an empty directory; temporary files are created next to it
+     * @param taken the time of the backup, up to which a data group counts its downtime
      * @throws RefusedException if the replica is diverged, damaged or incomplete
      */
-    ReplayedGroup.End replay(String group, List<Primitive<?, ?>> primitives, Path target) throws IOException {
+    ReplayedGroup.End replay(String group, List<Primitive<?, ?>> primitives, Path target, Instant taken) throws IOException {
         var divergence = data.divergence(group);
         if (divergence != null && divergence.verdict() == ReplicaVerdict.DIVERGED) {
             throw refusal(
@@ -77,7 +80,7 @@ final class NodeDisk {
                     "has diverged (" + divergence.evidence() + "; delete " + data.divergenceFile(group)
                             + " to use it anyway)");
         }
-        var end = replayCopy(group, primitives, target);
+        var end = replayCopy(group, primitives, target, OutageClock.estimate(data.clockFile(group), taken.toEpochMilli()));
         var former = data.formerMembership(group);
         if (end.last().getIndex() < (former == null ? 0 : former.index())) {
             throw refusal(group, "had not yet received the group's data");
@@ -85,7 +88,7 @@ final class NodeDisk {
         return end;
     }
 
-    private ReplayedGroup.End replayCopy(String group, List<Primitive<?, ?>> primitives, Path target)
+    private ReplayedGroup.End replayCopy(String group, List<Primitive<?, ?>> primitives, Path target, long millis)
             throws IOException {
         if (Files.notExists(data.durableFile(group))) {
             throw refusal(group, "is damaged (" + data.durableFile(group) + " is missing)");
@@ -97,7 +100,7 @@ final class NodeDisk {
             var files = GroupCopy.of(original, data.durableFile(group), copy);
             var stores = scope == Scope.DATA ? new StoreDirectory(copy, root, memory, _ -> {}) : null;
             return ReplayedGroup.write(
-                    files, LocalGroups.living(scope, primitives), new Codec(primitives), stores, target);
+                    files, LocalGroups.living(scope, primitives), new Codec(primitives), stores, target, millis);
         } catch (UnsafeStorageException e) {
             var damage = String.valueOf(e.getMessage())
                     .replace("; " + RecoveryAdvice.about(copy), "")

@@ -56,13 +56,15 @@ final class ReplayedGroup {
      *
      * @param stores where the database is built; null if the group has none
      * @param target an empty directory
+     * @param millis the group's time in the snapshot, unless its last entry is later
      */
     static End write(
             GroupCopy group,
             List<Primitive<?, ?>> primitives,
             Codec codec,
             @Nullable StoreDirectory stores,
-            Path target)
+            Path target,
+            long millis)
             throws IOException {
         var snapshot = group.snapshot();
         FailedEntry failed = null;
@@ -78,7 +80,7 @@ final class ReplayedGroup {
                 }
                 group.readLog(replayed::apply);
                 if (replayed.failed == null) {
-                    replayed.save(opened, target);
+                    replayed.save(opened, target, millis);
                     return new End(replayed.last, failed);
                 }
                 // The entry may be half applied, so the replay is repeated without it.
@@ -119,7 +121,7 @@ final class ReplayedGroup {
         }
     }
 
-    private void save(@Nullable RocksStorage opened, Path target) {
+    private void save(@Nullable RocksStorage opened, Path target, long millis) {
         List<StoreFile> files = List.of();
         if (opened != null) {
             opened.freeze();
@@ -132,7 +134,7 @@ final class ReplayedGroup {
                 last.getTerm(),
                 replica.last().sequence(),
                 FeatureBound.FIRST,
-                replica.last().millis());
+                Math.max(replica.last().millis(), millis));
         SnapshotFile.write(
                 target.resolve(SnapshotCopy.SNAPSHOT),
                 header,

@@ -23,6 +23,7 @@ import java.util.List;
  * <ul>
  * <li>All sessions have expired. After the backup a holder may have released its lock and another one taken it, and a
  * client that keeps its session alive would hold a lock that it knows nothing of.
+ * <li>Deadlines that have passed since the backup, such as those of API keys, have taken effect.
  * <li>Stored results are discarded, so a retried lock request is executed again instead of returning an expired grant.
  * <li>The registry of nodes keeps only the leader regions; each founder registers itself.
  * </ul>
@@ -49,6 +50,7 @@ final class RestoredCoordination {
                 replica.load(section.number(), section.version(), rows);
             }
         }
+        replica.apply(new LogEntry(position.millis(), List.of()));
         var regions = registry.topology().leaderRegions();
         if (!regions.isEmpty()) {
             apply(replica, new PreferRegions(regions));

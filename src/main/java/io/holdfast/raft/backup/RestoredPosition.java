@@ -13,6 +13,8 @@ import io.holdfast.store.SnapshotHeader;
  * <p>Deriving the position from the wall clock achieves this without knowing the earlier clusters, provided that none
  * of them averaged more than a million changes per second. Only a cluster that restored queues from a mirror may be
  * ahead of the clock, for some days; the elapsed time is then added to its position.
+ *
+ * <p>Cluster time advances by the age of the backup, so that nothing outlives its lifetime.
  */
 final class RestoredPosition {
 
@@ -24,20 +26,24 @@ final class RestoredPosition {
     /** The minimum distance from the archive's position, for when the clock is not ahead of it. */
     private static final long GAP = 1L << 40;
 
+    /** The time of a backup is rounded down by up to this much. */
+    private static final long ROUNDING_MILLIS = 1_000;
+
     private RestoredPosition() {}
 
     /**
      * @param savedMillis the time of the backup
-     * @param restoredMillis the time of the restore, the same on all founders
+     * @param restoredMillis the time of the restore by the founders' latest clock, so that no number is reused
+     * @param agreedMillis the time of the restore by a majority of their clocks, so that nothing expires early
      */
-    static SnapshotHeader of(SnapshotHeader saved, long savedMillis, long restoredMillis) {
+    static SnapshotHeader of(SnapshotHeader saved, long savedMillis, long restoredMillis, long agreedMillis) {
         return new SnapshotHeader(
                 saved.format(),
                 after(saved.index(), savedMillis, restoredMillis),
                 saved.term(),
                 after(saved.sequence(), savedMillis, restoredMillis),
                 saved.featureLevel(),
-                saved.millis());
+                saved.millis() + Math.max(0, agreedMillis - savedMillis - ROUNDING_MILLIS));
     }
 
     private static long after(long saved, long savedMillis, long restoredMillis) {

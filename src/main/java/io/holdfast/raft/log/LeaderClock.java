@@ -3,7 +3,7 @@ package io.holdfast.raft.log;
 import java.util.function.LongSupplier;
 
 /**
- * Cluster time on the leader: the last timestamp in the log when the leader became ready (in a data group, the time
+ * Cluster time on the leader: the last known time when the leader became ready (in a data group, the time
  * of the {@link OutageClock}), plus what its monotonic clock has counted since. It is read several times a
  * second and advances at most {@value #STEP_MILLIS_MAX} ms from one reading to the next, so that a stall of the leader (a
  * pause, a suspended machine) does not count: clients that tried to reach it meanwhile are served before anything

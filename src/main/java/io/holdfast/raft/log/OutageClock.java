@@ -75,6 +75,12 @@ public final class OutageClock {
         this.wallAtStart = wallMillis.getAsLong() - monotonicMillis.getAsLong();
     }
 
+    /** The group's time at this time of the wall clock, according to the file of a stopped node; 0 if it is unknown. */
+    public static long estimate(Path file, long wallMillis) {
+        long difference = read(file);
+        return difference == UNKNOWN ? 0 : wallMillis - difference;
+    }
+
     private static long read(Path file) {
         try {
             return Files.exists(file) ? Long.parseLong(Files.readString(file).strip()) : UNKNOWN;

@@ -54,4 +54,15 @@ public record RestoreMark(String archive, long millis) {
         }
         return latest;
     }
+
+    /** The latest time that a majority of the founders have reached; a minority of clocks cannot advance it. */
+    public static long agreedMillisOf(Collection<String> births) {
+        return births.stream()
+                .map(RestoreMark::of)
+                .mapToLong(mark -> mark == null ? 0 : mark.millis())
+                .sorted()
+                .skip((births.size() - 1) / 2)
+                .findFirst()
+                .orElseThrow();
+    }
 }

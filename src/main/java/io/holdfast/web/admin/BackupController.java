@@ -1,6 +1,7 @@
 package io.holdfast.web.admin;
 
 import io.holdfast.cluster.ClusterBackup;
+import io.holdfast.cluster.WallClock;
 import io.holdfast.web.Api;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -25,10 +26,12 @@ class BackupController {
 
     private final ClusterBackup clusterBackup;
     private final BackupInventory inventory;
+    private final WallClock wallClock;
 
-    BackupController(ClusterBackup clusterBackup, BackupInventory inventory) {
+    BackupController(ClusterBackup clusterBackup, BackupInventory inventory, WallClock wallClock) {
         this.inventory = inventory;
         this.clusterBackup = clusterBackup;
+        this.wallClock = wallClock;
     }
 
     @GetMapping("/backup")
@@ -41,7 +44,7 @@ class BackupController {
             @Parameter(hidden = true) HttpServletRequest request,
             @Parameter(hidden = true) HttpServletResponse response)
             throws IOException {
-        try (var archive = clusterBackup.take()) {
+        try (var archive = clusterBackup.take(wallClock)) {
             response.setContentType(TAR);
             write(archive, request, response);
         }

@@ -111,8 +111,8 @@ class ScheduleCalendarTest {
             0 12 ? * 2-6       | false
             @daily             | false
             """)
-    void onlyNumberedWeekdaysInTheFormOfQuartzGetAWarning(String cron, boolean warns) {
-        assertThat(CronSyntax.warning(CronSyntax.normalize(cron)) != null).isEqualTo(warns);
+    void onlyNumberedWeekdaysInTheFormOfQuartzAreAmbiguous(String cron, boolean isAmbiguous) {
+        assertThat(CronSyntax.quartzDifference(CronSyntax.normalize(cron)) != null).isEqualTo(isAmbiguous);
     }
 
     @Test
