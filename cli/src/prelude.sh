@@ -5,7 +5,7 @@
 set -euo pipefail +o posix
 
 VERSION=0.1.0-SNAPSHOT
-FEATURE_LEVEL=10
+FEATURE_LEVEL=11
 # shellcheck disable=SC2016 # "git archive" replaces the placeholder
 BUILD_COMMIT='$Format:%H$'
 SELF=holdfast

@@ -142,7 +142,7 @@ public interface CoordinationGroup {
         return false;
     }
 
-    /** Whether this node has no vote and is stopping, and so must end the long polls and streams that it forwards. */
+    /** Whether this node is stopping, and so must end the waits and streams that it forwards. */
     default boolean endsForwardedWaits() {
         return false;
     }

@@ -44,6 +44,11 @@ public interface Machine<C extends Command> extends UsageSource {
         return false;
     }
 
+    /** The end of the longest lease among the session's claimed holds, in cluster milliseconds; 0 if there is none. */
+    default long leasedUntilMillis(SessionId session) {
+        return 0;
+    }
+
     /**
      * Estimated heap size of the state in bytes, accurate to about a quarter once it is large. Called every second, so
      * machines keep a running total instead of computing it.

@@ -178,6 +178,15 @@ public final class LockMachine implements Machine<LockCommand>, GuardVerifier, S
         return table.sessionIndex.has(session);
     }
 
+    @Override
+    public long leasedUntilMillis(SessionId session) {
+        return table.sessionIndex.holds(session).values().stream()
+                .filter(hold -> hold.unclaimed == null && hold.hasLease())
+                .mapToLong(hold -> hold.leaseUntilMillis)
+                .max()
+                .orElse(0);
+    }
+
     /** Read-only queries. */
     public LockQueries queries() {
         return new LockQueries(this);

@@ -190,7 +190,7 @@ record RatisCoordinationGroup(
 
     @Override
     public boolean endsForwardedWaits() {
-        return copy.isInUse() && local.isLeaving();
+        return local.isLeaving();
     }
 
     @Override

@@ -218,8 +218,19 @@ public final class Replica implements UsageSource {
         }
         var commandOutcome = act(at, request.command(), principal, request.level());
         events.addAll(commandOutcome.events());
-        settle(at, request.command().session(), events, first);
+        var actor = request.command().session();
+        settle(at, actor, events, first);
+        if (actor != null) {
+            sessions.coverLeases(at, actor, () -> leasedUntilMillis(actor));
+        }
         return commandOutcome.result();
+    }
+
+    private long leasedUntilMillis(SessionId session) {
+        return bindings.values().stream()
+                .mapToLong(binding -> binding.machine().leasedUntilMillis(session))
+                .max()
+                .orElse(0);
     }
 
     private @Nullable Rejection refusal(Guard guard, Request request) {

@@ -356,6 +356,15 @@ public final class SemaphoreMachine implements Machine<SemaphoreCommand>, Shared
         return table.sessionIndex.has(session);
     }
 
+    @Override
+    public long leasedUntilMillis(SessionId session) {
+        return table.sessionIndex.holds(session).values().stream()
+                .filter(hold -> hold.claimed && hold.untilMillis != SemaphoreHold.NEVER)
+                .mapToLong(hold -> hold.untilMillis)
+                .max()
+                .orElse(0);
+    }
+
     /** Read-only queries. */
     public SemaphoreQueries queries() {
         return new SemaphoreQueries(table);

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -42,15 +43,17 @@ public final class SessionMachine implements Machine<SessionCommand>, SessionOpt
 
     private static final class Session {
         private final SessionView opened;
+        private long ttlMillis;
         private long generation;
 
         private Session(SessionView opened) {
             this.opened = opened;
+            this.ttlMillis = opened.ttlMillis();
             this.generation = opened.generation();
         }
 
         private SessionView view() {
-            return opened.at(generation);
+            return opened.with(ttlMillis, generation);
         }
     }
 
@@ -86,7 +89,8 @@ public final class SessionMachine implements Machine<SessionCommand>, SessionOpt
                 open.metadata(),
                 at.millis(),
                 at.sequence(),
-                principal));
+                principal,
+                false));
     }
 
     /** Opens the implicit session of a request. It has no default lock-delay, because the request sets its own. */
@@ -100,7 +104,8 @@ public final class SessionMachine implements Machine<SessionCommand>, SessionOpt
                 Collections.emptyMap(),
                 at.millis(),
                 at.sequence(),
-                principal));
+                principal,
+                implicitSession.coversLeases()));
     }
 
     private CommandOutcome<?> open(SessionView opened) {
@@ -171,6 +176,19 @@ public final class SessionMachine implements Machine<SessionCommand>, SessionOpt
         }
         session.generation = at.sequence();
         return true;
+    }
+
+    /**
+     * Raises the TTL of a session that {@link SessionView#coversLeases covers leases}, so that it needs no keepalive
+     * before they end.
+     *
+     * @param leasedUntilMillis the end of the session's longest lease
+     */
+    public void coverLeases(Stamp at, SessionId id, LongSupplier leasedUntilMillis) {
+        var session = sessions.get(id);
+        if (session != null && session.opened.coversLeases()) {
+            session.ttlMillis = Math.max(session.ttlMillis, leasedUntilMillis.getAsLong() - at.millis());
+        }
     }
 
     /**

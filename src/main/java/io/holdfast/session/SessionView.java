@@ -1,6 +1,8 @@
 package io.holdfast.session;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.SessionId;
+import io.holdfast.core.Since;
 import java.util.Map;
 
 /**
@@ -12,6 +14,7 @@ import java.util.Map;
  * @param generation the log sequence of its last command
  * @param principal the owner, who alone may use it; empty if it was opened without authentication, in which case
  *     anyone may use it
+ * @param coversLeases whether the TTL grows to the longest lease of its holds
  */
 public record SessionView(
         SessionId session,
@@ -22,14 +25,15 @@ public record SessionView(
         Map<String, String> metadata,
         long openedMillis,
         long generation,
-        String principal) {
+        String principal,
+        @Since(FeatureBound.SAFE_DEFAULTS) boolean coversLeases) {
 
     boolean isOpenTo(String other) {
         return principal.isEmpty() || principal.equals(other);
     }
 
-    SessionView at(long newGeneration) {
+    SessionView with(long newTtlMillis, long newGeneration) {
         return new SessionView(
-                session, name, ttlMillis, lockDelayMillis, implicit, metadata, openedMillis, newGeneration, principal);
+                session, name, newTtlMillis, lockDelayMillis, implicit, metadata, openedMillis, newGeneration, principal, coversLeases);
     }
 }

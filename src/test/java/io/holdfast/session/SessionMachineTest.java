@@ -168,7 +168,7 @@ class SessionMachineTest {
                         Collections.singletonMap("host", "h1"),
                         sequence * 10,
                         sequence,
-                        ""));
+                        "", false));
     }
 
     @Test

@@ -78,7 +78,8 @@ class ElectionController {
     @Operation(operationId = "campaign", summary = "Campaign for leadership", description = """
             Returns 200 with a term, which is a fencing token, if the candidate is elected: at once if there is no \
             leader. If another candidate leads, the response is 409, unless `wait` specifies how long to wait as a \
-            candidate: then the request is held for up to `poll`, and returns 202 with a ticket. The greatest \
+            candidate: then the request is held until its wait ends. With `poll`, it returns 202 with a ticket after \
+            that time. The greatest \
             priority is elected first, and among equals the earliest candidate; a greater priority does not replace \
             a leader. A candidate that is elected after a wait loses the leadership to the next one unless a client \
             polls for it within the `claim` timeout. Without `session`, an implicit session is opened; it ends \
@@ -86,12 +87,12 @@ class ElectionController {
     ResponseEntity<CandidacyView> campaign(
             @Parameter(description = "Any text of 1 to 255 bytes, percent-encoded", example = "scheduler") @PathVariable
                     String name,
-            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(defaultValue = "30s") String poll,
+            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(required = false) @Nullable String poll,
             @RequestBody CampaignRequest body,
             CoordinationMutation mutation) {
         var election = election(name);
-        var parsed = body.parse(election, randomIds);
-        var timeout = PollTimeout.parse("poll", poll);
+        var parsed = body.parse(election, randomIds).atLevel(mutation.featureLevel());
+        var wait = mutation.grantWait(poll);
         var command = parsed.command();
         var candidate = command.candidate().name();
         var claimed = parsed.implicitSession() != null
@@ -108,7 +109,7 @@ class ElectionController {
             case Claimed(var term) ->
                 ResponseEntity.ok(WonView.of(new Elected(election, command.candidate(), term), parsed));
             case Waiting(var ticket) -> {
-                var seen = electionTickets.awaitGrant(ticket, parsed.implicitSession(), timeout);
+                var seen = electionTickets.awaitGrant(ticket, parsed.implicitSession(), wait);
                 yield electionTickets.answer(seen, parsed.ttlMillis(), mutation::refuse);
             }
             case Taken _ -> throw mutation.refuse(problems.taken(election, candidate));

@@ -104,10 +104,11 @@ record AcquireLockRequest(
 
     /** Parses the request for these locks, whose modes are known already. */
     SessionRequest<Acquire> parse(List<LockRequest> lockRequests, RandomIds randomIds) {
-        return SessionRequest.parse(session, "owner", owner, ttl, randomIds, holder -> {
+        var parsed = SessionRequest.parse(session, "owner", owner, ttl, randomIds, holder -> {
             var acquireOptions = acquireOptions(claimMillis());
             return new Acquire(lockRequests, new Owner(holder, owner == null ? "" : owner), acquireOptions);
         });
+        return parsed.withLease(parsed.command().options().leaseMillis());
     }
 
     /** Parses a request whose grant needs no claim, because its session learns of it from its event feed. */

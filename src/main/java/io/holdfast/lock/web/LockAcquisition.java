@@ -24,7 +24,7 @@ import io.holdfast.web.RefusalException;
 import io.holdfast.web.Results;
 import io.holdfast.web.SessionRequest;
 import io.holdfast.web.routing.CoordinationMutation;
-import java.time.Duration;
+import io.holdfast.web.routing.GrantWait;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
@@ -48,14 +48,14 @@ final class LockAcquisition {
 
     /**
      * @param first the first of the locks, which refusals name unless they name another
-     * @param timeout how long the request is held while it waits
      */
     ResponseEntity<AcquisitionView> execute(
             CoordinationMutation mutation,
-            SessionRequest<? extends LockCommand> asked,
+            SessionRequest<? extends LockCommand> parsed,
             LockName first,
-            Duration timeout) {
+            GrantWait wait) {
         long start = System.nanoTime();
+        var asked = parsed.atLevel(mutation.featureLevel());
         var command = asked.command();
         boolean inTime = true;
         var before = command instanceof Convert convert ? lockConversion.modeBefore(convert) : null;
@@ -72,8 +72,8 @@ final class LockAcquisition {
                                     : HeldAllView.of(claimed));
                 case Waiting(var ticket) -> {
                     var seen = command instanceof Convert convert
-                            ? lockConversion.awaitGrant(ticket, convert, before, timeout)
-                            : tickets.awaitGrant(ticket, asked.implicitSession(), timeout);
+                            ? lockConversion.awaitGrant(ticket, convert, before, wait)
+                            : tickets.awaitGrant(ticket, asked.implicitSession(), wait);
                     inTime = seen.ticket() == null || seen.ticket().ticket().state() != LockTicketState.TIMED_OUT;
                     yield tickets.answer(seen, ttlMillis, mutation::refuse);
                 }

@@ -38,7 +38,8 @@ class LockBatchController {
     @PostMapping(path = "/batch", consumes = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "batchLocks", summary = "Acquire, release and cancel in one request", description = """
             The operations are independent: each has its own result, access check and idempotency key, and one that \
-            fails does not affect the others. An acquisition needs a `session`; if it has to wait longer than \
+            fails does not affect the others. If one fails, so does the request, unless it has `poll` or an operation \
+            has a `key`. An acquisition needs a `session`; if it has to wait longer than \
             `poll`, it returns a ticket, and the session's event feed announces the grant. That grant needs no claim, \
             so a client that stops waiting must cancel its ticket.""")
     BatchView batch(@RequestBody LockBatchRequest body, CoordinationMutation mutation) {
@@ -57,7 +58,11 @@ class LockBatchController {
         var items = batch.submit(command -> deferral.of(command, timeout));
         try {
             results.await(items, timeout);
-            return results.of(items, startNanos);
+            var view = results.of(items, startNanos);
+            if (!body.isReadByResult()) {
+                view.requireSuccess();
+            }
+            return view;
         } catch (ClusterException e) {
             throw new OutcomeUnknownException("the results of the operations could not be read: " + e.getMessage());
         } finally {

@@ -22,7 +22,8 @@ record LockBatchRequest(
         @Schema(description = "1 to 256 operations, which are applied in this order", requiredMode = REQUIRED) @Nullable
         List<OperationRequest> operations,
 
-        @Schema(description = "How long to hold the request while an acquisition waits: 0s (the default) to 1s")
+        @Schema(description = "How long to hold the request while an acquisition waits: 0s to 1s. With it, or with a"
+ + " `key`, the status is 200 whatever the results are")
         @Nullable
         String poll)
         implements JsonInput.Itemized {
@@ -71,6 +72,10 @@ record LockBatchRequest(
                     RequestInput.session(cancel.session()));
         }
 
+        private boolean waits() {
+            return acquire != null && Durations.millis("wait", acquire.waitTime(), 0) > 0;
+        }
+
         private LockName admittedLock(Caller caller) {
             var name = RequestInput.name(LockName::new, RequestInput.required("lock", lock));
             caller.require(AccessRole.WRITER, "lock", name.value());
@@ -112,7 +117,17 @@ record LockBatchRequest(
             throw ProblemException.badRequest(
                     "a batch must have 1 to " + OPERATIONS_MAX + " operations, but has " + all.size());
         }
+        if (!isReadByResult() && all.stream().anyMatch(OperationRequest::waits)) {
+            throw ProblemException.badRequest("a batch returns a ticket instead of waiting for a lock; use"
+                    + " /locks/acquire-all to wait, or add \"poll\": \"0s\" and check each result");
+        }
         return all;
+    }
+
+    /** Whether the client tracks the single operations. Any other client takes success for the success of all. */
+    boolean isReadByResult() {
+        return poll != null
+                || RequestInput.elements("operations", operations).stream().anyMatch(operation -> operation.key() != null);
     }
 
     Duration pollTimeout() {

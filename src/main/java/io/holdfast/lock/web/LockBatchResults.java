@@ -28,6 +28,7 @@ import io.holdfast.lock.web.LockResponses.HolderView;
 import io.holdfast.lock.web.LockResponses.ReleasedView;
 import io.holdfast.web.Api;
 import io.holdfast.web.Problem;
+import io.holdfast.web.ProblemException;
 import io.holdfast.web.Results;
 import io.holdfast.web.WaitProblems;
 import io.holdfast.web.event.PolledTickets;
@@ -48,7 +49,22 @@ final class LockBatchResults {
     @Schema(name = "LockBatch")
     record BatchView(
             @Schema(description = "In the order of the request")
-            List<ResultView> results) {}
+            List<ResultView> results) {
+
+        /** Throws a problem with all results if an operation has failed. */
+        void requireSuccess() {
+            for (int i = 0; i < results.size(); i++) {
+                var failure = results.get(i).problem();
+                if (failure != null) {
+                    throw new ProblemException(Problem.of(
+                                    LockProblems.BATCH_INCOMPLETE,
+                                    "operations[" + i + "] failed: " + failure.get("detail")
+                                            + ". The operations that succeeded remain in effect; see \"results\"")
+                            .with("results", results));
+                }
+            }
+        }
+    }
 
     /** The result of one operation: its status, and one of the other members. */
     @Schema(name = "LockOperationResult")

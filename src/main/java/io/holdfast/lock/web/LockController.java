@@ -29,7 +29,6 @@ import io.holdfast.web.SessionRequest;
 import io.holdfast.web.openapi.ResponseSchema;
 import io.holdfast.web.openapi.TicketDocs;
 import io.holdfast.web.routing.CoordinationMutation;
-import io.holdfast.web.routing.PollTimeout;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -70,8 +69,8 @@ class LockController {
     @PostMapping(path = "/{name}/acquire", consumes = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "acquireLock", summary = "Acquire a lock", description = """
             Returns 200 with a fencing token if the lock is granted. If it is held, the response is 409 at once, \
-            unless `wait` specifies how long to wait in its queue: then the request is held for up to `poll`, and \
-            returns 202 with a ticket if the lock is still not free. A request that would cause a deadlock, because \
+            unless `wait` specifies how long to wait in its queue: then the request is held until its wait ends. With \
+            `poll`, it returns 202 with a ticket after that time. A request that would cause a deadlock, because \
             the holders in turn wait for this owner, gets 409 `deadlock` with the whole cycle. With `strategy` set \
             to `skip`, later requests may overtake it, as readers overtake a writer. Without `session`, an implicit \
             session is opened for `owner`; it ends automatically when it holds nothing and waits for nothing.""")
@@ -81,11 +80,11 @@ class LockController {
     ResponseEntity<AcquisitionView> acquire(
             @Parameter(description = "Any text of 1 to 255 bytes, percent-encoded", example = "demo") @PathVariable
                     String name,
-            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(defaultValue = "30s") String poll,
+            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(required = false) @Nullable String poll,
             @RequestBody AcquireLockRequest body,
             CoordinationMutation mutation) {
         return acquisition.execute(
-                mutation, body.parse(lock(name), randomIds), lock(name), PollTimeout.parse("poll", poll));
+                mutation, body.parse(lock(name), randomIds), lock(name), mutation.grantWait(poll));
     }
 
     @PostMapping(path = "/{name}/convert", consumes = MediaType.APPLICATION_JSON_VALUE)
@@ -98,14 +97,14 @@ class LockController {
             value = {HeldView.class, WaitingView.class})
     ResponseEntity<AcquisitionView> convert(
             @PathVariable String name,
-            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(defaultValue = "30s") String poll,
+            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(required = false) @Nullable String poll,
             @RequestBody ConvertRequest body,
             CoordinationMutation mutation) {
         return acquisition.execute(
                 mutation,
-                new SessionRequest<>(null, body.parse(lock(name))),
+                new SessionRequest<>(null, body.parse(lock(name)), 0),
                 lock(name),
-                PollTimeout.parse("poll", poll));
+                mutation.grantWait(poll));
     }
 
     @PostMapping(path = "/{name}/release", consumes = MediaType.APPLICATION_JSON_VALUE)

@@ -14,8 +14,8 @@ import io.holdfast.lock.LockCommand.Convert;
 import io.holdfast.lock.LockMode;
 import io.holdfast.lock.LockResult.Converted;
 import io.holdfast.web.routing.GrantClaims;
+import io.holdfast.web.routing.GrantWait;
 import io.holdfast.web.routing.TicketReplies;
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,8 +49,8 @@ final class LockConversion {
 
     /** @param before the mode of the hold before the conversion; null if it is not known */
     TicketReplies.TicketStatus<LockTickets.TicketExplanation> awaitGrant(
-            TicketId ticket, Convert command, @Nullable LockMode before, Duration timeout) {
-        var seen = tickets.stayWhileConnected(ticket, timeout);
+            TicketId ticket, Convert command, @Nullable LockMode before, GrantWait wait) {
+        var seen = tickets.stayWhileConnected(ticket, wait);
         if (seen != null) {
             return seen;
         }

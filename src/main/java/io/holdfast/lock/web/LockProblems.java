@@ -35,6 +35,8 @@ final class LockProblems {
     static final ProblemType MODE_CONFLICT = new ProblemType("mode-conflict", 409, "The lock is held in a weaker mode");
     static final ProblemType LOCK_LOST = new ProblemType("lock-lost", 409, "The lock is no longer held");
     static final ProblemType NOT_OWNER = new ProblemType("not-owner", 409, "The lock belongs to another owner");
+    static final ProblemType BATCH_INCOMPLETE =
+            new ProblemType("batch-incomplete", 409, "An operation of the batch has failed");
     static final ProblemType SESSION_LOCK_LIMIT =
             new ProblemType("session-lock-limit", 429, "The session has too many locks");
     static final ProblemType LOCK_LIMIT = new ProblemType("lock-limit", 429, "There are too many locks");

@@ -17,10 +17,10 @@ import io.holdfast.web.Results;
 import io.holdfast.web.openapi.ResponseSchema;
 import io.holdfast.web.openapi.TicketDocs;
 import io.holdfast.web.routing.CoordinationMutation;
-import io.holdfast.web.routing.PollTimeout;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -57,7 +57,7 @@ class MultiLockController {
             name = "LocksAcquisition",
             value = {HeldAllView.class, WaitingView.class})
     ResponseEntity<AcquisitionView> acquire(
-            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(defaultValue = "30s") String poll,
+            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(required = false) @Nullable String poll,
             @RequestBody AcquireAllRequest body,
             CoordinationMutation mutation) {
         var parsed = body.parse(randomIds);
@@ -66,7 +66,7 @@ class MultiLockController {
                 parsed.command().wants().stream()
                         .map(lockRequest -> lockRequest.lock().value()));
         var first = parsed.command().wants().getFirst().lock();
-        return acquisition.execute(mutation, parsed, first, PollTimeout.parse("poll", poll));
+        return acquisition.execute(mutation, parsed, first, mutation.grantWait(poll));
     }
 
     @PostMapping(path = "/release-all", consumes = MediaType.APPLICATION_JSON_VALUE)

@@ -11,14 +11,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sets the {@link OutageClock} of a data group's replica from the other members. */
+/**
+ * Learns a group's time from the other members, because the log does not show how long the group has been idle. A data
+ * group sets its {@link OutageClock}. The coordination group only records each reading, so that its time stops during
+ * an outage.
+ */
 public final class GroupTimePoll {
 
     private static final long TIMEOUT_MILLIS = 2_000;
     private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    /** A new leader of the coordination group loses the time since its last reading. */
+    private static final Duration RECORDING_INTERVAL = Duration.ofSeconds(1);
+
     private static final Duration RETRY = Duration.ofMillis(500);
 
     /** Smaller advances are not logged. */
@@ -37,29 +46,32 @@ public final class GroupTimePoll {
 
     /** Answers {@link PeerRequest.AskTime}. */
     public static PeerResponse answer(LocalGroup group) {
+        if (group.leaderTasks().isLeading()) {
+            return new PeerResponse.Time(group.leaderTasks().clockMillis(), true);
+        }
         var clock = group.leaderTasks().outageClock();
         if (clock == null) {
             return new PeerResponse.Declined(group.name() + " does not count outages");
         }
-        var reading = group.leaderTasks().isLeading()
-                ? new Reading(group.leaderTasks().clockMillis(), true)
-                : clock.reading();
+        var reading = clock.reading();
         return new PeerResponse.Time(reading.millis(), reading.isMeasured());
     }
 
     /** Follows the leader's clock; never blocks. */
     void tick() {
-        var clock = group.leaderTasks().outageClock();
-        if (clock == null || System.nanoTime() - nextNanos < 0) {
+        if (System.nanoTime() - nextNanos < 0) {
             return;
         }
+        var clock = group.leaderTasks().outageClock();
+        LongConsumer recorder = clock == null ? group.state().timeRecorder() : clock::set;
         var leader = group.leader();
         if (leader != null && !group.leaderTasks().isLeading()) {
+            var interval = clock == null ? RECORDING_INTERVAL : INTERVAL;
             nextNanos = System.nanoTime() + RETRY.toNanos();
             var unused = ask(leader.address())
                     .thenAccept(answer -> answer.filter(Reading::isMeasured).ifPresent(reading -> {
-                        clock.set(reading.millis());
-                        nextNanos = System.nanoTime() + INTERVAL.toNanos();
+                        recorder.accept(reading.millis());
+                        nextNanos = System.nanoTime() + interval.toNanos();
                     }));
         }
     }

@@ -14,9 +14,11 @@ import io.holdfast.replica.LogEntry;
 import io.holdfast.replica.Replica;
 import io.holdfast.store.RocksStorage;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,8 +36,8 @@ public final class AppliedState implements UsageSource {
     private final EventFeed feed = new EventFeed();
     private final ReplicaTrust trust = new ReplicaTrust();
     private Replica replica;
-    /** The time of the last entry; cluster time is read so often that it must not take the lock. */
-    private volatile Stamped stamped;
+    /** The last known time; cluster time is read so often that it must not take the lock. */
+    private final AtomicReference<Stamped> stamped;
 
     /** Whether the state has been released while its replacement snapshot is loading. */
     private boolean isAway;
@@ -62,7 +64,7 @@ public final class AppliedState implements UsageSource {
         this.codec = codec;
         this.stores = stores;
         this.replica = new Replica(primitives, codec);
-        this.stamped = Stamped.of(replica);
+        this.stamped = new AtomicReference<>(Stamped.of(replica));
     }
 
     GroupStorage stores() {
@@ -79,7 +81,7 @@ public final class AppliedState implements UsageSource {
         try {
             replica = empty;
             isAway = false;
-            stamped = Stamped.of(replica);
+            stamped.set(Stamped.of(replica));
         } finally {
             lock.writeLock().unlock();
         }
@@ -104,8 +106,8 @@ public final class AppliedState implements UsageSource {
         lock.writeLock().lock();
         try {
             var entryOutcome = replica.apply(entry);
-            stamped = Stamped.of(replica);
-            feed.append(entryIndex, stamped.millis(), entryOutcome.events());
+            stamped.set(Stamped.of(replica));
+            feed.append(entryIndex, stamped.get().millis(), entryOutcome.events());
             arriveAt(entryIndex);
             return entryOutcome;
         } finally {
@@ -133,7 +135,7 @@ public final class AppliedState implements UsageSource {
         try {
             replica = loaded;
             isAway = false;
-            stamped = Stamped.of(replica);
+            stamped.set(Stamped.of(replica));
             arriveAt(snapshotIndex);
         } finally {
             lock.writeLock().unlock();
@@ -223,22 +225,31 @@ public final class AppliedState implements UsageSource {
     }
 
     /**
-     * Cluster time as estimated from this replica: the last entry's time plus what has passed since it was applied
-     * here.
+     * Cluster time as estimated from this replica: the {@link #knownMillis last known time} plus what has passed
+     * since.
      */
     public long reckonedMillis() {
-        var known = stamped;
+        var known = stamped.get();
         return known.millis() + (System.nanoTime() - known.nanos()) / 1_000_000;
     }
 
-    /** The time of the last applied entry; takes no lock. */
-    long entryMillis() {
-        return stamped.millis();
+    /**
+     * Returns the recorder for a reading of the leader's clock that is about to be taken. The reading is dropped if an
+     * entry is applied first: a later leader may have set deadlines by a clock that is behind it.
+     */
+    public LongConsumer timeRecorder() {
+        var before = stamped.get();
+        return millis -> stamped.compareAndSet(before, new Stamped(millis, System.nanoTime()));
     }
 
-    /** Whether an entry with a time has been applied. */
+    /** The time of the last applied entry, or of a {@link #timeRecorder reading} since; takes no lock. */
+    long knownMillis() {
+        return stamped.get().millis();
+    }
+
+    /** Whether any time is known. */
     public boolean hasTime() {
-        return stamped.millis() > 0;
+        return stamped.get().millis() > 0;
     }
 
     /** Returns the state without locking. Only the applying thread, which is the sole writer, may call this. */

@@ -27,6 +27,9 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
 
     private static final int EXPIRED_AT_ONCE_MAX = 256;
 
+    /** The idle time that a restart of all nodes can lose, in a group that does not count outages. */
+    static final long IDLE_MILLIS_MAX = 60_000;
+
     /** The group operations that the tasks use. */
     public interface Lead {
 
@@ -80,7 +83,7 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
                 file,
                 wallClock::millis,
                 () -> System.nanoTime() / 1_000_000,
-                state::entryMillis,
+                state::knownMillis,
                 state::reckonedMillis);
     }
 
@@ -109,7 +112,7 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
     public synchronized void begin() {
         end();
         var outages = outageClock;
-        clock.start(Math.max(state.last().millis(), outages == null ? 0 : outages.millis()));
+        clock.start(Math.max(state.last().millis(), outages == null ? state.knownMillis() : outages.millis()));
         timers.restart(state.onApplyThread().sessions().list("", null, SessionLimits.SESSIONS_MAX), clock.tick());
         turns.incrementAndGet();
         wakeSleepers();
@@ -173,7 +176,7 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
         if (view == null) {
             timers.ended(session);
         } else {
-            timers.touched(session, view.generation(), now);
+            timers.touched(session, view.ttlMillis(), view.generation(), now);
         }
     }
 
@@ -183,9 +186,14 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
         if (outages != null && state.hasTime()) {
             outages.store(Thread::startVirtualThread);
         }
+        var recorder = state.timeRecorder();
+        boolean leads = isLeading();
         long now = clock.tick();
         var through = log;
-        if (through != null && isLeading() && !closed) {
+        if (through != null && leads && !closed) {
+            if (outages == null) {
+                recorder.accept(now);
+            }
             tick(through, now);
             if (!isHandingOver()) {
                 expire(through, now);
@@ -236,10 +244,18 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
             return;
         }
         // Null while an entry is being applied, which advances the time itself; the next check is soon.
-        var deadline = state.peek(Replica::nextDeadline);
-        if (deadline != null && deadline.isPresent() && deadline.getAsLong() <= now) {
+        var deadline = state.peek(this::nextEntryMillis);
+        if (deadline != null && deadline <= now) {
             ticking = through.appendTimeEntry();
         }
+    }
+
+    /** When an entry must advance the time: at the next deadline, or to store the idle time while anything ages. */
+    private long nextEntryMillis(Replica replica) {
+        var deadline = replica.nextDeadline();
+        boolean ages = deadline.isPresent() || replica.sessions().count() > 0;
+        long due = deadline.orElse(Long.MAX_VALUE);
+        return ages && outageClock == null ? Math.min(due, replica.last().millis() + IDLE_MILLIS_MAX) : due;
     }
 
     private void expire(Log through, long now) {

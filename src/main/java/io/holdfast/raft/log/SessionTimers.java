@@ -22,7 +22,7 @@ final class SessionTimers {
     record Expired(SessionId session, long generation) {}
 
     private static final class Timer {
-        private final long ttlMillis;
+        private long ttlMillis;
         private long generation;
         private long untilMillis;
         /**
@@ -92,15 +92,16 @@ final class SessionTimers {
     }
 
     /**
-     * Updates the session's generation from the state machine after one of its requests. The request renews the lease
+     * Updates the session's TTL and generation from the state machine after one of its requests. The request renews the lease
      * only if the generation has advanced, which is not the case for retries or for requests rejected before they
      * reach their state machine.
      */
-    void touched(SessionId session, long generation, long nowMillis) {
+    void touched(SessionId session, long ttlMillis, long generation, long nowMillis) {
         var timer = timers.get(session);
         if (timer != null) {
             synchronized (timer) {
                 if (timer.generation != generation) {
+                    timer.ttlMillis = ttlMillis;
                     timer.generation = generation;
                     timer.untilMillis = nowMillis + timer.ttlMillis;
                     timer.expiring = false;

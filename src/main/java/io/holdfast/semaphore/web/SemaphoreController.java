@@ -51,7 +51,6 @@ import io.holdfast.web.ResourcePath;
 import io.holdfast.web.Results;
 import io.holdfast.web.openapi.TicketDocs;
 import io.holdfast.web.routing.CoordinationMutation;
-import io.holdfast.web.routing.PollTimeout;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -131,19 +130,20 @@ class SemaphoreController {
     @Operation(operationId = "acquirePermits", summary = "Acquire permits", description = """
             Returns 200 with a fencing token if all the permits are granted. If there are too few, or others wait \
             for them, the response is 409 at once, unless `wait` specifies how long to wait in the queue: then the \
-            request is held for up to `poll`, and returns 202 with a ticket. The queue is first in, first out: a \
+            request is held until its wait ends. With `poll`, it returns 202 with a ticket after that time. \
+            The queue is first in, first out: a \
             small request does not overtake an earlier large one. Each grant is a hold of its own; an owner that \
             asks again gets further permits. A grant after a wait passes to the next waiters unless a client polls \
             for it within the `claim` timeout. Without `session`, an implicit session is opened for `owner`; it ends \
             automatically when it holds nothing and waits for nothing.""")
     ResponseEntity<AcquisitionView> acquire(
             @PathVariable String name,
-            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(defaultValue = "30s") String poll,
+            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(required = false) @Nullable String poll,
             @RequestBody AcquirePermitsRequest body,
             CoordinationMutation mutation) {
         var semaphore = semaphore(name);
-        var parsed = body.parse(semaphore, randomIds);
-        var timeout = PollTimeout.parse("poll", poll);
+        var parsed = body.parse(semaphore, randomIds).atLevel(mutation.featureLevel());
+        var wait = mutation.grantWait(poll);
         var command = parsed.command();
         var claimed = parsed.implicitSession() != null
                 ? null
@@ -158,7 +158,7 @@ class SemaphoreController {
             case Granted granted -> ResponseEntity.ok(HeldView.of(granted, parsed.ttlMillis()));
             case Claimed(var token) -> ResponseEntity.ok(HeldView.of(command, token));
             case Waiting(var ticket) -> {
-                var seen = tickets.awaitGrant(ticket, parsed.implicitSession(), timeout);
+                var seen = tickets.awaitGrant(ticket, parsed.implicitSession(), wait);
                 yield tickets.answer(seen, parsed.ttlMillis(), mutation::refuse);
             }
             case Exhausted _ ->

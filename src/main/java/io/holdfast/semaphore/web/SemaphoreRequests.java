@@ -75,7 +75,7 @@ final class SemaphoreRequests {
         private static final long CLAIM_MILLIS_DEFAULT = 5_000;
 
         SessionRequest<Acquire> parse(SemaphoreName semaphore, RandomIds randomIds) {
-            return SessionRequest.parse(session, "owner", owner, ttl, randomIds, holder -> {
+            var parsed = SessionRequest.parse(session, "owner", owner, ttl, randomIds, holder -> {
                 long waitMillis = Durations.millis("wait", waitTime, 0);
                 long leaseMillis = Durations.millis("lease", lease, 0);
                 long claimMillis = Durations.millis("claim", claim, CLAIM_MILLIS_DEFAULT);
@@ -87,6 +87,7 @@ final class SemaphoreRequests {
                         leaseMillis,
                         claimMillis);
             });
+            return parsed.withLease(parsed.command().leaseMillis());
         }
     }
 

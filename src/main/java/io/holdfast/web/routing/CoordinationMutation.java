@@ -105,6 +105,18 @@ public final class CoordinationMutation extends Mutation {
         return Results.expect(reply.result(), expected);
     }
 
+    /** The feature level whose rules apply to the request. */
+    public int featureLevel() {
+        return bufferedRequest.level();
+    }
+
+    /** @param poll the request's parameter of that name; without it, the request is held for its whole {@code wait} */
+    public GrantWait grantWait(@Nullable String poll) {
+        return poll == null
+                ? new GrantWait(PollTimeout.of(bufferedRequest), false)
+                : new GrantWait(PollTimeout.parse("poll", poll), true);
+    }
+
     /** Starts a batch of independent commands, each with its own idempotency key. */
     public CoordinationBatch batch() {
         return new CoordinationBatch(bufferedRequest, coordinationGroup);

@@ -202,7 +202,7 @@ public final class Forwarder implements AutoCloseable {
                 }
                 case Attempt.Abandoned _ -> {
                     return mustEnd(bufferedRequest)
-                            ? new ForwardOutcome.Unanswered(false, "this node is stopping")
+                            ? new ForwardOutcome.Unanswered(!isRead(bufferedRequest), "this node is stopping")
                             : new ForwardOutcome.ClientGone();
                 }
                 case Attempt.Failed(boolean unknown, boolean again, String why) -> {
@@ -221,6 +221,9 @@ public final class Forwarder implements AutoCloseable {
                     if (next instanceof LeaderLocation.There(var other) && next.isOtherThan(leader)) {
                         leader = other;
                         pause = PAUSE_FIRST;
+                        if (!maxWait.isZero()) {
+                            attempts = 0; // a long wait may outlast this leader too
+                        }
                     } else if (next instanceof LeaderLocation.There && again && inTime) {
                         pause = Duration.ofMillis(Math.min(2 * pause.toMillis(), PAUSE_MAX.toMillis()));
                     } else {
@@ -348,7 +351,11 @@ public final class Forwarder implements AutoCloseable {
     }
 
     private boolean mustEnd(BufferedRequest bufferedRequest) {
-        return bufferedRequest.getMethod().equals("GET") && watch.endsForwardedWaits();
+        return watch.endsForwardedWaits() && (isRead(bufferedRequest) || PollTimeout.awaitsGrant(bufferedRequest));
+    }
+
+    private static boolean isRead(BufferedRequest bufferedRequest) {
+        return bufferedRequest.getMethod().equals("GET");
     }
 
     private @Nullable HttpResponse<byte[]> await(

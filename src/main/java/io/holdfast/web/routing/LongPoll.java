@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 public final class LongPoll {
 
     /** Each step reads the awaited state again, which adds up for thousands of idle requests. */
-    private static final Duration STEP = Duration.ofSeconds(5);
+    static final Duration STEP = Duration.ofSeconds(5);
 
     private LongPoll() {}
 

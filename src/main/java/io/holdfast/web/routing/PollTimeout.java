@@ -23,10 +23,15 @@ public final class PollTimeout {
         SUBSCRIPTION
     }
 
-    /** Requests are held no longer than this: by default, HAProxy gives up after 50 s and nginx after 60 s. */
+    /** A long poll is held no longer than this: by default, HAProxy gives up after 50 s and nginx after 60 s. */
     public static final Duration HELD_MAX = Duration.ofSeconds(45);
 
-    private static final Duration DEFAULT = Duration.ofSeconds(30);
+    /** The longest {@code wait} of a lock, a semaphore or an election. */
+    private static final Duration WAIT_MAX = Duration.ofMinutes(10);
+
+    /** How long a request outlasts its {@code wait}, which does not elapse while there is no leader. */
+    private static final Duration OUTAGE_MAX = Duration.ofSeconds(30);
+
     private static final Duration MAX = Duration.ofSeconds(60);
 
     /**
@@ -49,9 +54,15 @@ public final class PollTimeout {
 
     /** How long this request may be held; zero unless it asks to wait. */
     static Duration of(BufferedRequest bufferedRequest) {
-        return !bufferedRequest.getMethod().equals("GET") && waits(bufferedRequest.body())
-                ? parameter(bufferedRequest, POLL, DEFAULT)
-                : parameter(bufferedRequest, WAIT, Duration.ZERO);
+        var wait = bufferedRequest.getMethod().equals("GET") ? Duration.ZERO : waitIn(bufferedRequest.body());
+        return wait.isZero()
+                ? parameter(bufferedRequest, WAIT, Duration.ZERO)
+                : parameter(bufferedRequest, POLL, wait.plus(OUTAGE_MAX));
+    }
+
+    /** Whether this mutation is held for its whole {@code wait}. */
+    static boolean awaitsGrant(BufferedRequest bufferedRequest) {
+        return bufferedRequest.getParameter(POLL) == null && !waitIn(bufferedRequest.body()).isZero();
     }
 
     static Hold holdOf(HttpServletRequest request) {
@@ -79,26 +90,22 @@ public final class PollTimeout {
         }
     }
 
-    private static boolean waits(byte[] body) {
+    private static Duration waitIn(byte[] body) {
         try (var json = JSON.createParser(ObjectReadContext.empty(), body)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
-                return false;
+                return Duration.ZERO;
             }
             while (json.nextToken() == JsonToken.PROPERTY_NAME) {
                 boolean found = json.currentName().equals(WAIT);
                 json.nextToken();
                 if (found) {
-                    return !isZero(json.getString());
+                    return Duration.ofMillis(Durations.millis(WAIT, json.getString(), WAIT_MAX));
                 }
                 json.skipChildren();
             }
-            return false;
-        } catch (JacksonException _) {
-            return false; // an invalid value is rejected later, when it is parsed
+            return Duration.ZERO;
+        } catch (JacksonException | ProblemException _) {
+            return Duration.ZERO; // an invalid value is rejected later, when it is parsed
         }
-    }
-
-    private static boolean isZero(String wait) {
-        return wait.chars().noneMatch(digit -> digit >= '1' && digit <= '9');
     }
 }

@@ -1,6 +1,7 @@
 package io.holdfast.web.routing;
 
 import io.holdfast.web.Api;
+import io.holdfast.web.ProblemException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,20 @@ final class RequestOrigin {
      * ticket, and its generated key is known only to this node.
      */
     boolean isAlone() {
-        var bufferedRequest = request == null ? null : WebUtils.getNativeRequest(request, BufferedRequest.class);
+        var bufferedRequest = mutation();
         return bufferedRequest != null && bufferedRequest.hasGeneratedKey();
+    }
+
+    /** The failure of a mutation that ends while its ticket still waits. Repeating it continues the wait. */
+    ProblemException interruption() {
+        var bufferedRequest = mutation();
+        return bufferedRequest == null || !isConnected()
+                ? GrantClaims.clientGone()
+                : new ProblemException(LeaderRouting.outcomeUnknown(
+                        bufferedRequest, "the wait was interrupted, because this node is stopping or has no leader"));
+    }
+
+    private @Nullable BufferedRequest mutation() {
+        return request == null ? null : WebUtils.getNativeRequest(request, BufferedRequest.class);
     }
 }

@@ -117,13 +117,13 @@ public abstract class TicketReplies<M extends Machine<?>, V, B> {
 
     /** Waits for the grant on the node that has just applied the ticket's request. */
     public final TicketStatus<V> awaitGrant(
-            TicketId ticket, @Nullable ImplicitSession implicitSession, Duration timeout) {
-        return waits.awaitGrant(query(ticket, _ -> true), implicitSession, timeout);
+            TicketId ticket, @Nullable ImplicitSession implicitSession, GrantWait wait) {
+        return waits.awaitGrant(query(ticket, _ -> true), implicitSession, wait);
     }
 
     /** Like {@link #awaitGrant}, but returns null if the client disconnects. */
-    public final @Nullable TicketStatus<V> stayWhileConnected(TicketId ticket, Duration timeout) {
-        return waits.stayWhileConnected(query(ticket, _ -> true), timeout);
+    public final @Nullable TicketStatus<V> stayWhileConnected(TicketId ticket, GrantWait wait) {
+        return waits.stayWhileConnected(query(ticket, _ -> true), wait);
     }
 
     /** Long-polls a ticket on any node, and responds with its state when the wait ends or the timeout expires. */

@@ -2,6 +2,9 @@ package io.holdfast.web.routing;
 
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.cluster.NotLeaderException;
+import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.cluster.SessionLeases;
 import io.holdfast.cluster.StateReader;
 import io.holdfast.core.ImplicitSession;
@@ -73,30 +76,43 @@ public final class TicketWaits {
      * request has generated a new id, while the session was opened by the first attempt.
      *
      * @param implicitSession the session that the request opens, if any
+     * @throws OutcomeUnknownException if this node no longer leads, so that the request is forwarded under its key and
+     *     keeps its place
      */
     public <M extends Machine<?>, P extends AwaitedTicket> P awaitGrant(
-            TicketQuery<M, P> ticketQuery, @Nullable ImplicitSession implicitSession, Duration timeout) {
-        return claims.claim(
-                ticketQuery,
-                traced(
-                        ticketQuery,
-                        () -> implicitSession == null
-                                ? await(ticketQuery, timeout)
-                                : await(ticketQuery, implicitSession, timeout)));
+            TicketQuery<M, P> ticketQuery, @Nullable ImplicitSession implicitSession, GrantWait wait) {
+        try {
+            var seen = traced(
+                    ticketQuery,
+                    () -> implicitSession == null
+                            ? await(ticketQuery, wait.timeout())
+                            : await(ticketQuery, implicitSession, wait.timeout()));
+            return claims.claim(ticketQuery, requireAnswer(seen, wait));
+        } catch (NotLeaderException | NoLeaderException e) {
+            throw new OutcomeUnknownException("the request is queued, but its wait failed: " + e.getMessage());
+        }
+    }
+
+    /** A ticket that still waits is no answer for a client that has not asked for one. */
+    private static <P extends AwaitedTicket> P requireAnswer(P seen, GrantWait wait) {
+        if (seen.isWaiting() && !wait.acceptsTicket()) {
+            throw RequestOrigin.current().interruption();
+        }
+        return seen;
     }
 
     /** Waits on the node that just created the ticket; returns null if the client disconnects. */
     public <M extends Machine<?>, P extends AwaitedTicket> @Nullable P stayWhileConnected(
-            TicketQuery<M, P> ticketQuery, Duration timeout) {
+            TicketQuery<M, P> ticketQuery, GrantWait wait) {
         var requestOrigin = RequestOrigin.current();
         var last = traced(
                 ticketQuery,
                 () -> LongPoll.inSteps(
-                        timeout,
+                        wait.timeout(),
                         PROBE_INTERVAL,
                         step -> await(ticketQuery, step),
                         seen -> seen.isWaiting() && requestOrigin.isConnected()));
-        return requestOrigin.isConnected() ? last : null;
+        return requestOrigin.isConnected() ? requireAnswer(last, wait) : null;
     }
 
     <M extends Machine<?>, P extends AwaitedTicket> P readLocal(TicketQuery<M, P> ticketQuery) {
@@ -123,7 +139,7 @@ public final class TicketWaits {
 
     private <M extends Machine<?>, P extends AwaitedTicket> P await(
             TicketQuery<M, P> ticketQuery, ImplicitSession implicitSession, Duration timeout) {
-        var interval = Duration.ofMillis(implicitSession.ttlMillis() / KEEPALIVES_PER_TTL);
+        var interval = Duration.ofMillis(Math.min(implicitSession.ttlMillis() / KEEPALIVES_PER_TTL, LongPoll.STEP.toMillis()));
         var requestOrigin = RequestOrigin.current();
         return LongPoll.inSteps(timeout, interval, step -> await(ticketQuery, step), seen -> {
             boolean continues = seen.isWaiting() && requestOrigin.isConnected();
@@ -144,8 +160,10 @@ public final class TicketWaits {
         }
         try {
             leases.keepAlive(session);
+        } catch (NotLeaderException e) {
+            throw e; // only the new leader can keep the session alive
         } catch (ClusterException _) {
-            // A new leader renews every session for one full TTL, and the wait itself continues here.
+            // The next leader renews every session for one full TTL.
         }
     }
 }

@@ -102,7 +102,7 @@ class SessionTimersTest {
     void aSessionWhoseExpiryWasVoidedStaysAlive() {
         timers.opened(ALICE, TTL, OPENED, 0);
         timers.takeExpired(TTL, 10);
-        timers.touched(ALICE, LATER, TTL);
+        timers.touched(ALICE, TTL, LATER, TTL);
 
         assertThat(timers.renew(ALICE, TTL + 1)).hasValue(TTL);
     }
@@ -111,7 +111,7 @@ class SessionTimersTest {
     void aRequestThatKeepsTheGenerationDoesNotRenewTheLease() {
         timers.opened(ALICE, TTL, OPENED, 0);
         timers.takeExpired(TTL, 10);
-        timers.touched(ALICE, OPENED, TTL);
+        timers.touched(ALICE, TTL, OPENED, TTL);
 
         assertThat(timers.renew(ALICE, TTL)).isEmpty();
         assertThat(timers.remaining(ALICE, TTL)).hasValue(0);
@@ -120,10 +120,10 @@ class SessionTimersTest {
     @Test
     void theExpiryNamesTheLastKnownGeneration() {
         timers.opened(ALICE, TTL, OPENED, 0);
-        timers.touched(ALICE, LATER, 0);
+        timers.touched(ALICE, TTL, LATER, 0);
 
         var expired = timers.takeExpired(TTL, 10);
-        timers.touched(ALICE, LATER + 1, TTL);
+        timers.touched(ALICE, TTL, LATER + 1, TTL);
 
         assertThat(expired).containsExactly(new Expired(ALICE, LATER));
     }
@@ -158,6 +158,6 @@ class SessionTimersTest {
     }
 
     private static SessionView session(SessionId id) {
-        return new SessionView(id, "", TTL, 0, false, Map.of(), 0, OPENED, "");
+        return new SessionView(id, "", TTL, 0, false, Map.of(), 0, OPENED, "", false);
     }
 }

@@ -409,11 +409,11 @@ class InvariantViolationsTest {
     }
 
     private static SessionView session(Owner owner) {
-        return new SessionView(owner.session(), "", 9_000, 0, false, Collections.emptyMap(), 0, 0, "");
+        return new SessionView(owner.session(), "", 9_000, 0, false, Collections.emptyMap(), 0, 0, "", false);
     }
 
     private static SessionView implicit(Owner owner) {
-        return new SessionView(owner.session(), "", 9_000, 0, true, Collections.emptyMap(), 0, 0, "");
+        return new SessionView(owner.session(), "", 9_000, 0, true, Collections.emptyMap(), 0, 0, "", false);
     }
 
     private Seen locks(LockView... locks) {
