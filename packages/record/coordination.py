@@ -34,6 +34,15 @@ def exclusive_lock(api: Recording) -> None:
     api.expect("lock handover", f"GET /tickets/{ticket}?wait=20s").fields(**waiter, state="HELD")
 
 
+def session_without_ttl(api: Recording) -> None:
+    held = api.call("POST /locks/nightly/acquire", {"owner": "cron", "lease": "2h"})
+    session = f"GET /sessions/{held['session']}"
+    api.expect("ttl of the lease", session).fields(ttlMillis=7_200_000)
+    hold = {"session": held["session"], "token": held["token"]}
+    api.expect("extension", "POST /locks/nightly/extend", hold | {"lease": "1d"})
+    api.expect("ttl of the extended lease", session).fields(ttlMillis=86_400_000)
+
+
 def lock_modes(api: Recording) -> None:
     for name, lock, mode in (("reader-1", "index", "S"), ("reader-2", "index", "S"), ("editor", "draft", "U")):
         holder = owner(api, name)
@@ -129,6 +138,7 @@ def idempotency(api: Recording) -> None:
 SCENARIOS = (
     nodes_and_sessions,
     exclusive_lock,
+    session_without_ttl,
     lock_modes,
     multiple_locks,
     deadlock,

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Opens the data directories and backups of every recorded version with embedded nodes, and checks their contents
@@ -128,7 +129,11 @@ class ReleasedDataIT {
                                 OUTLIVES_SESSIONS.matcher(expectation.path()).matches())
                         .toList();
 
-        start(1, InstantSource.system(), "--holdfast.restore=" + backup.toAbsolutePath());
+        // A restore counts the age of the backup, whose lifetimes have expired since.
+        var description = JsonMapper.shared().readTree(TAR.run("-xOf", backup.toString(), "backup.json"));
+        var taken = Instant.parse(description.path("taken").asString());
+
+        start(1, clockAt(taken), "--holdfast.restore=" + backup.toAbsolutePath());
 
         assertMet(expectations, 1);
     }
@@ -170,8 +175,11 @@ class ReleasedDataIT {
         if (Files.notExists(dataDirectory(1).resolve("clock-data-0"))) {
             return InstantSource.system();
         }
-        var archived = Files.getLastModifiedTime(home.resolve(EXPECTED)).toInstant();
-        return InstantSource.offset(InstantSource.system(), Duration.between(Instant.now(), archived));
+        return clockAt(Files.getLastModifiedTime(home.resolve(EXPECTED)).toInstant());
+    }
+
+    private static InstantSource clockAt(Instant start) {
+        return InstantSource.offset(InstantSource.system(), Duration.between(Instant.now(), start));
     }
 
     private Path dataDirectory(int node) {

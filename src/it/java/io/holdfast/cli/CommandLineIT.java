@@ -135,7 +135,7 @@ class CommandLineIT {
                 holdfast schedule list -o table
                 holdfast schedule run cli.all 'leap day'
                 holdfast queue receive cli.all --wait 10s -- sh -c 'echo "$HOLDFAST_SCHEDULE at $HOLDFAST_SCHEDULED_AT"'
-                holdfast schedule create cli.all quartz --cron '0 0 12 ? 2 2#5' job
+                holdfast schedule create cli.all quartz --cron '0 0 12 ? 2 2#5' job || true
                 holdfast queue groups cli.all --full -o table
                 holdfast queue delete cli.all --yes"""))
                 .contains(

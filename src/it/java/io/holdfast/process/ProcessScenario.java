@@ -120,7 +120,7 @@ final class ProcessScenario {
                     .limit(256)
                     .map(lock -> LockScenarios.acquire(lock, session, lock, "X"))
                     .toList();
-            user.tryPost("/locks/batch", Map.of("operations", operations));
+            user.tryPost("/locks/batch", Map.of("poll", "0s", "operations", operations));
         } else if (oldGeneration("used_after_last_gc") < 0.86) {
             Jcmd.run(cluster.pid(NODE), "GC.run");
         }

@@ -9,7 +9,11 @@ package io.holdfast.core;
  * @param coversLeases whether the timeout grows to the longest lease of the session's holds, because the client has
  *     not chosen one
  */
-public record ImplicitSession(SessionId session, String name, long ttlMillis, @Since(FeatureBound.SAFE_DEFAULTS) boolean coversLeases) {
+public record ImplicitSession(
+        SessionId session,
+        String name,
+        long ttlMillis,
+        @Since(FeatureBound.SAFE_DEFAULTS) boolean coversLeases) {
 
     public ImplicitSession {
         SessionBounds.check(name, ttlMillis);

@@ -61,6 +61,7 @@ final class SnapshotBackup implements ClusterBackup {
     private record CopiedGroup(String group, @Nullable ClusterNode node, SnapshotCopied copied) {}
 
     private final String cluster;
+    private final String self;
     private final InstantSource clock;
     private final Supplier<String> clusterId;
     private final LocalGroups localGroups;
@@ -81,6 +82,7 @@ final class SnapshotBackup implements ClusterBackup {
             PeerClients peerClients,
             Function<PeerRequest, PeerResponse> own) {
         this.cluster = setup.cluster().name();
+        this.self = setup.members().self().node();
         this.clock = setup.runtime().clock();
         this.clusterId = clusterId;
         this.localGroups = localGroups;
@@ -160,7 +162,7 @@ final class SnapshotBackup implements ClusterBackup {
     private @Nullable ClusterNode advanceCoordination() {
         var leader = coordinationLeader.get();
         if (leader != null) {
-            nodes.ask(leader, noOp, NO_OP_MILLIS);
+            nodes.ask(leader.node().equals(self) ? null : leader, noOp, NO_OP_MILLIS);
         }
         return leader;
     }

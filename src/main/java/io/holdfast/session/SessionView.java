@@ -34,6 +34,15 @@ public record SessionView(
 
     SessionView with(long newTtlMillis, long newGeneration) {
         return new SessionView(
-                session, name, newTtlMillis, lockDelayMillis, implicit, metadata, openedMillis, newGeneration, principal, coversLeases);
+                session,
+                name,
+                newTtlMillis,
+                lockDelayMillis,
+                implicit,
+                metadata,
+                openedMillis,
+                newGeneration,
+                principal,
+                coversLeases);
     }
 }

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param implicitSession the session to open; null if the request names one
  * @param leaseMillis the lease that the command requests; 0 if there is none
  */
-public record SessionRequest<C extends Command>(@Nullable ImplicitSession implicitSession, C command, long leaseMillis) {
+public record SessionRequest<C extends Command>(
+        @Nullable ImplicitSession implicitSession, C command, long leaseMillis) {
 
     private static final long TTL_MILLIS_DEFAULT = 30_000;
 

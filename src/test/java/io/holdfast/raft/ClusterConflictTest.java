@@ -83,8 +83,8 @@ class ClusterConflictTest {
             cluster.grow("n2", "n3");
             var original = cluster.raftNode("n1").clusterId();
             var backup = root.resolve("backup.tar");
-            try (var archive =
-                            LocalCluster.acrossElections(() -> cluster.raftNode("n1").backup().take(System::currentTimeMillis));
+            try (var archive = LocalCluster.acrossElections(
+                            () -> cluster.raftNode("n1").backup().take(System::currentTimeMillis));
                     var out = Files.newOutputStream(backup)) {
                 archive.writeTo(out);
             }

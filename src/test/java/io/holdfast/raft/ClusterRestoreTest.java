@@ -1,16 +1,24 @@
 package io.holdfast.raft;
 
+import static io.holdfast.apikey.ApiKeyPrimitive.KEYS;
 import static io.holdfast.lock.LockPrimitive.LOCKS;
 import static io.holdfast.session.SessionPrimitive.SESSIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.apikey.ApiKeyCommand;
+import io.holdfast.apikey.ApiKeyHash;
+import io.holdfast.apikey.ApiKeyId;
+import io.holdfast.apikey.ApiKeyView;
+import io.holdfast.cluster.WallClock;
+import io.holdfast.core.Access;
 import io.holdfast.core.Command;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.FencingToken;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Owner;
 import io.holdfast.core.Payload;
+import io.holdfast.core.Primitive;
 import io.holdfast.core.Request;
 import io.holdfast.core.SessionId;
 import io.holdfast.lock.LockCommand.Acquire;
@@ -27,12 +35,14 @@ import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import io.holdfast.testing.counter.CounterCommand.Add;
 import io.holdfast.testing.counter.CounterCommand.Take;
+import io.holdfast.testing.counter.CounterPrimitive;
 import io.holdfast.testing.counter.CounterQuery.ValueOf;
 import io.holdfast.testing.counter.CounterQueryResult.Notes;
 import io.holdfast.testing.counter.CounterQueryResult.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -62,8 +72,13 @@ class ClusterRestoreTest {
     }
 
     private Path save(LocalCluster cluster, String node) throws IOException {
+        return save(cluster, node, System::currentTimeMillis);
+    }
+
+    private Path save(LocalCluster cluster, String node, WallClock clock) throws IOException {
         var file = data.resolve("backup-" + ++keys + ".tar");
-        try (var archive = LocalCluster.acrossElections(() -> cluster.raftNode(node).backup().take(System::currentTimeMillis));
+        try (var archive = LocalCluster.acrossElections(
+                        () -> cluster.raftNode(node).backup().take(clock));
                 var out = Files.newOutputStream(file)) {
             archive.writeTo(out);
         }
@@ -151,6 +166,33 @@ class ClusterRestoreTest {
             assertThat(lock.holders().getFirst().token()).isEqualTo(token);
             var topology = restored.node("n2").read(NodePrimitive.NODES, (nodes, _) -> nodes.topology());
             assertThat(topology.leaderRegions()).containsExactly("eu");
+        }
+    }
+
+    @Test
+    void theAgeOfABackupCountsTowardsAllLifetimes() throws IOException {
+        List<Primitive<?, ?>> primitives = List.of(KEYS, CounterPrimitive.COUNTERS);
+        long hour = Duration.ofHours(1).toMillis();
+        Path backup;
+        try (var old = new LocalCluster(data.resolve("old"), 1, primitives).startAll()) {
+            for (int hours : List.of(1, 3)) {
+                var hash = new ApiKeyHash(hours, 0, 0, 0);
+                old.submit(new ApiKeyCommand.Create(new ApiKeyId(hours), "p", hash, Access.ALL, hours * hour));
+            }
+            long applied = old.replica("n1", -1).state().last().millis();
+            Eventually.until(() -> old.leader().nowMillis() > applied + 100);
+            backup = save(old, "n1", () -> System.currentTimeMillis() - 2 * hour - 1_000);
+            assertThat(old.replica("n1", -1).state().last().millis())
+                    .as("the idle time before the backup")
+                    .isGreaterThan(applied + 100);
+        }
+
+        try (var restored = new LocalCluster(data.resolve("new"), 1, primitives)
+                .restoring(backup)
+                .startAll()) {
+            List<ApiKeyView> valid = restored.leader().read(KEYS, (all, _) -> all.list("", null, 10));
+            assertThat(valid).extracting(ApiKeyView::key).containsExactly(new ApiKeyId(3));
+            assertThat(restored.replica("n1", 0).nowMillis() / hour).isEqualTo(2);
         }
     }
 

@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -147,6 +148,8 @@ class DiskBackupTest {
 
     @Test
     void aClusterRestoredFromADiskHasAllItsDataAndHigherTokens() throws IOException {
+        long downtime = Duration.ofHours(5).toMillis();
+        Files.writeString(crashed.resolve("clock-data-0"), Long.toString(System.currentTimeMillis() - downtime));
         var before = contentOf(crashed);
         var archive = work.resolve("backup.tar");
 
@@ -162,6 +165,7 @@ class DiskBackupTest {
                     .extracting(node -> inventory(restored, node))
                     .containsOnly(inventory);
             assertThat(acquire(restored, 2)).isGreaterThan(token);
+            assertThat(restored.replica("n1", 0).nowMillis()).isBetween(downtime - 1_000, downtime + 180_000);
         }
     }
 

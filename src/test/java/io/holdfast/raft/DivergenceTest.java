@@ -172,7 +172,8 @@ class DivergenceTest {
     }
 
     private void assertBackupSucceedsThrough(String node) throws IOException {
-        try (var archive = LocalCluster.acrossElections(() -> cluster.raftNode(node).backup().take(System::currentTimeMillis))) {
+        try (var archive = LocalCluster.acrossElections(
+                () -> cluster.raftNode(node).backup().take(System::currentTimeMillis))) {
             var bytes = new ByteArrayOutputStream();
             archive.writeTo(bytes, Map.of());
             assertThat(bytes.toString(StandardCharsets.ISO_8859_1)).contains("coordination/", DATA + "/");

@@ -80,7 +80,8 @@ class LongElectionTimeoutTest {
     @ResourceLock(Resources.GLOBAL)
     void aNodeThatLostItsDiskCatchesUpQuicklyFromSnapshots() throws IOException {
         for (var node : cluster.running()) {
-            LocalCluster.acrossElections(() -> cluster.raftNode(node).backup().take(System::currentTimeMillis)).close();
+            LocalCluster.acrossElections(() -> cluster.raftNode(node).backup().take(System::currentTimeMillis))
+                    .close();
         }
 
         assertThat(timeToRejoin()).isLessThan(TIMEOUT_MAX);

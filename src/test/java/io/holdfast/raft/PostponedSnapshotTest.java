@@ -32,7 +32,8 @@ class PostponedSnapshotTest {
     }
 
     private static void backUp(LocalCluster cluster, String node) {
-        LocalCluster.acrossElections(() -> cluster.raftNode(node).backup().take(System::currentTimeMillis)).close();
+        LocalCluster.acrossElections(() -> cluster.raftNode(node).backup().take(System::currentTimeMillis))
+                .close();
     }
 
     @Test

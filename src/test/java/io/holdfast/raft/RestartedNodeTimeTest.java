@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
+import io.holdfast.core.SessionId;
+import io.holdfast.session.SessionCommand.OpenSession;
 import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
@@ -12,6 +14,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +59,24 @@ class RestartedNodeTimeTest {
             assertThat(hoursWhenLedBy(cluster, "n3"))
                     .as("without a clock file, as a new replica")
                     .isEqualTo(2);
+        }
+    }
+
+    @Test
+    void newCoordinationLeaderKeepsTheIdleTime() throws IOException {
+        try (var cluster = new LocalCluster(data, 3).startAll()) {
+            cluster.submit(new OpenSession(new SessionId(1, 1), "", HOUR, Map.of()));
+            long start = cluster.leader().nowMillis();
+            long startNanos = System.nanoTime();
+            Eventually.until(() -> cluster.leader().nowMillis() > start + 6_000);
+
+            cluster.crash(List.of(cluster.awaitLeader()));
+            cluster.submit(new OpenSession(new SessionId(2, 2), "", HOUR, Map.of()));
+
+            assertThat(cluster.leader().nowMillis() - start)
+                    .isBetween(
+                            3_000L,
+                            Duration.ofNanos(System.nanoTime() - startNanos).toMillis() + 100);
         }
     }
 

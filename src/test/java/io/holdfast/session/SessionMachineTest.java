@@ -168,7 +168,8 @@ class SessionMachineTest {
                         Collections.singletonMap("host", "h1"),
                         sequence * 10,
                         sequence,
-                        "", false));
+                        "",
+                        false));
     }
 
     @Test

@@ -130,7 +130,9 @@ class EveryBatchTest {
                         IntStream.range(invalid.size(), batch.max()).mapToObj(batch.item()))
                 .toList();
 
-        var answer = post(batch.path(), "{'" + batch.field() + "':" + items + "}");
+        var poll = batch.path().equals("locks/batch") ? "'poll':'0s'," : "";
+
+        var answer = post(batch.path(), "{" + poll + "'" + batch.field() + "':" + items + "}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         var results = answer.json()

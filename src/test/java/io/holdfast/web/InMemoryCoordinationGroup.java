@@ -65,6 +65,7 @@ public final class InMemoryCoordinationGroup implements CoordinationGroup, Sessi
     private volatile boolean dataGroupsAreLed = true;
     private volatile boolean leaderIsSilent;
     private volatile boolean spare;
+    private volatile boolean stopping;
     private volatile boolean dataLeaderIsSilent;
     private volatile NodeStatus thirdNode;
     private volatile int keepAlives;
@@ -118,8 +119,19 @@ public final class InMemoryCoordinationGroup implements CoordinationGroup, Sessi
         dataLeaderIsSilent = false;
         thirdNode = null;
         spare = false;
+        stopping = false;
         role = RaftRole.LEADER;
         leader = N1;
+    }
+
+    /** Ends all waits, as a node does when it stops. */
+    public void stop() {
+        stopping = true;
+    }
+
+    @Override
+    public boolean endsForwardedWaits() {
+        return stopping;
     }
 
     /** Makes another node the leader; null means that there is none. */
@@ -285,7 +297,7 @@ public final class InMemoryCoordinationGroup implements CoordinationGroup, Sessi
             try {
                 var answer = readLocal(primitive, stateReader);
                 long left = end - System.nanoTime();
-                if (settled.test(answer) || left <= 0) {
+                if (settled.test(answer) || left <= 0 || stopping) {
                     return answer;
                 }
                 waiter.await(Math.min(left, TimeUnit.MILLISECONDS.toNanos(20)));

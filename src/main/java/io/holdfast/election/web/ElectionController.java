@@ -87,7 +87,8 @@ class ElectionController {
     ResponseEntity<CandidacyView> campaign(
             @Parameter(description = "Any text of 1 to 255 bytes, percent-encoded", example = "scheduler") @PathVariable
                     String name,
-            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(required = false) @Nullable String poll,
+            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(required = false) @Nullable
+                    String poll,
             @RequestBody CampaignRequest body,
             CoordinationMutation mutation) {
         var election = election(name);

@@ -22,8 +22,9 @@ record LockBatchRequest(
         @Schema(description = "1 to 256 operations, which are applied in this order", requiredMode = REQUIRED) @Nullable
         List<OperationRequest> operations,
 
-        @Schema(description = "How long to hold the request while an acquisition waits: 0s to 1s. With it, or with a"
- + " `key`, the status is 200 whatever the results are")
+        @Schema(
+                description = "How long to hold the request while an acquisition waits: 0s to 1s. With it, or with a"
+                        + " `key`, the status is 200 whatever the results are")
         @Nullable
         String poll)
         implements JsonInput.Itemized {
@@ -127,7 +128,8 @@ record LockBatchRequest(
     /** Whether the client tracks the single operations. Any other client takes success for the success of all. */
     boolean isReadByResult() {
         return poll != null
-                || RequestInput.elements("operations", operations).stream().anyMatch(operation -> operation.key() != null);
+                || RequestInput.elements("operations", operations).stream()
+                        .anyMatch(operation -> operation.key() != null);
     }
 
     Duration pollTimeout() {

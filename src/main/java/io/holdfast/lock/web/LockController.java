@@ -80,11 +80,11 @@ class LockController {
     ResponseEntity<AcquisitionView> acquire(
             @Parameter(description = "Any text of 1 to 255 bytes, percent-encoded", example = "demo") @PathVariable
                     String name,
-            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(required = false) @Nullable String poll,
+            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(required = false) @Nullable
+                    String poll,
             @RequestBody AcquireLockRequest body,
             CoordinationMutation mutation) {
-        return acquisition.execute(
-                mutation, body.parse(lock(name), randomIds), lock(name), mutation.grantWait(poll));
+        return acquisition.execute(mutation, body.parse(lock(name), randomIds), lock(name), mutation.grantWait(poll));
     }
 
     @PostMapping(path = "/{name}/convert", consumes = MediaType.APPLICATION_JSON_VALUE)
@@ -97,14 +97,12 @@ class LockController {
             value = {HeldView.class, WaitingView.class})
     ResponseEntity<AcquisitionView> convert(
             @PathVariable String name,
-            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(required = false) @Nullable String poll,
+            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(required = false) @Nullable
+                    String poll,
             @RequestBody ConvertRequest body,
             CoordinationMutation mutation) {
         return acquisition.execute(
-                mutation,
-                new SessionRequest<>(null, body.parse(lock(name)), 0),
-                lock(name),
-                mutation.grantWait(poll));
+                mutation, new SessionRequest<>(null, body.parse(lock(name)), 0), lock(name), mutation.grantWait(poll));
     }
 
     @PostMapping(path = "/{name}/release", consumes = MediaType.APPLICATION_JSON_VALUE)

@@ -57,7 +57,8 @@ class MultiLockController {
             name = "LocksAcquisition",
             value = {HeldAllView.class, WaitingView.class})
     ResponseEntity<AcquisitionView> acquire(
-            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(required = false) @Nullable String poll,
+            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(required = false) @Nullable
+                    String poll,
             @RequestBody AcquireAllRequest body,
             CoordinationMutation mutation) {
         var parsed = body.parse(randomIds);

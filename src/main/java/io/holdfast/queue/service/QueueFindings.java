@@ -148,8 +148,9 @@ final class QueueFindings implements FindingSource {
     static String remedy(SkipReason reason) {
         return switch (reason) {
             case OVERLAP -> "Its previous message is unfinished: start or fix the consumer, or stop a job that hangs.";
-            case MISSED -> "The cluster was unavailable until the next occurrence, or for longer than catchUp: run the schedule if"
- + " the job is still needed.";
+            case MISSED ->
+                "The cluster was unavailable until the next occurrence, or for longer than catchUp: run the schedule if"
+                        + " the job is still needed.";
             case QUEUE_FULL ->
                 "The queue or the message's group is full, or the nodes lack memory or disk space: consume or purge"
                         + " messages.";

@@ -217,7 +217,9 @@ public final class ScheduleOperations {
         var difference = CronSyntax.quartzDifference(cron);
         if (cron != null
                 && difference != null
-                && stored.get().filter(row -> cron.equals(row.definition().timing().cron())).isEmpty()) {
+                && stored.get()
+                        .filter(row -> cron.equals(row.definition().timing().cron()))
+                        .isEmpty()) {
             throw ProblemException.badRequest("\"cron\" cannot be " + RequestInput.quoted(cron) + ": " + difference);
         }
     }

@@ -52,8 +52,7 @@ final class ScheduleTrigger {
     private final Runnable wakeUp;
 
     /** @param executor runs each group separately, so that one without a majority does not delay the others */
-    ScheduleTrigger(
-            Supplier<List<DataGroup>> groups, WallClock clock, Executor executor, PeriodicScheduler scheduler) {
+    ScheduleTrigger(Supplier<List<DataGroup>> groups, WallClock clock, Executor executor, PeriodicScheduler scheduler) {
         this.groups = groups;
         this.clock = clock;
         this.executor = executor;

@@ -198,7 +198,7 @@ public final class ClusterRestore {
             var times = new Times(
                     Instant.parse(archive.description().taken()).toEpochMilli(),
                     RestoreMark.millisOf(founder.founders().values()),
- RestoreMark.agreedMillisOf(founder.founders().values()));
+                    RestoreMark.agreedMillisOf(founder.founders().values()));
             var peers =
                     founder.founders().keySet().stream().map(members::founder).toList();
             for (var group : LocalGroups.names(founder.dataGroups())) {

@@ -184,7 +184,8 @@ public final class DiskBackup {
         }
     }
 
-    private static void pack(Identity identity, List<String> names, Instant taken, Path work, OutputStream out) throws IOException {
+    private static void pack(Identity identity, List<String> names, Instant taken, Path work, OutputStream out)
+            throws IOException {
         // The data directory does not record the cluster name.
         var archive = new ArchiveWriter(
                 out,

@@ -72,7 +72,8 @@ final class NodeDisk {
      * @param taken the time of the backup, up to which a data group counts its downtime
      * @throws RefusedException if the replica is diverged, damaged or incomplete
      */
-    ReplayedGroup.End replay(String group, List<Primitive<?, ?>> primitives, Path target, Instant taken) throws IOException {
+    ReplayedGroup.End replay(String group, List<Primitive<?, ?>> primitives, Path target, Instant taken)
+            throws IOException {
         var divergence = data.divergence(group);
         if (divergence != null && divergence.verdict() == ReplicaVerdict.DIVERGED) {
             throw refusal(
@@ -80,7 +81,8 @@ final class NodeDisk {
                     "has diverged (" + divergence.evidence() + "; delete " + data.divergenceFile(group)
                             + " to use it anyway)");
         }
-        var end = replayCopy(group, primitives, target, OutageClock.estimate(data.clockFile(group), taken.toEpochMilli()));
+        var end = replayCopy(
+                group, primitives, target, OutageClock.estimate(data.clockFile(group), taken.toEpochMilli()));
         var former = data.formerMembership(group);
         if (end.last().getIndex() < (former == null ? 0 : former.index())) {
             throw refusal(group, "had not yet received the group's data");

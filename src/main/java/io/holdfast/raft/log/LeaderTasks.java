@@ -166,7 +166,7 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
     private void opened(SessionEvent.Opened opened, long now) {
         var view = state.onApplyThread().sessions().find(opened.session());
         if (view != null) {
-            timers.opened(opened.session(), opened.ttlMillis(), view.generation(), now);
+            timers.opened(opened.session(), view.ttlMillis(), view.generation(), now);
         }
     }
 

@@ -138,7 +138,8 @@ class SemaphoreController {
             automatically when it holds nothing and waits for nothing.""")
     ResponseEntity<AcquisitionView> acquire(
             @PathVariable String name,
-            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(required = false) @Nullable String poll,
+            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(required = false) @Nullable
+                    String poll,
             @RequestBody AcquirePermitsRequest body,
             CoordinationMutation mutation) {
         var semaphore = semaphore(name);

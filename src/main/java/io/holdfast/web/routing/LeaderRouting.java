@@ -140,7 +140,10 @@ public final class LeaderRouting {
 
     /** The request's remaining timeout, limited to the maximum wait for a leader. */
     private Duration remainingWait(BufferedRequest bufferedRequest) {
-        var left = properties.requestTimeout().plus(PollTimeout.of(bufferedRequest)).minus(bufferedRequest.age());
+        var left = properties
+                .requestTimeout()
+                .plus(PollTimeout.of(bufferedRequest))
+                .minus(bufferedRequest.age());
         return left.compareTo(properties.leaderWait()) < 0 ? left : properties.leaderWait();
     }
 

@@ -62,7 +62,8 @@ public final class PollTimeout {
 
     /** Whether this mutation is held for its whole {@code wait}. */
     static boolean awaitsGrant(BufferedRequest bufferedRequest) {
-        return bufferedRequest.getParameter(POLL) == null && !waitIn(bufferedRequest.body()).isZero();
+        return bufferedRequest.getParameter(POLL) == null
+                && !waitIn(bufferedRequest.body()).isZero();
     }
 
     static Hold holdOf(HttpServletRequest request) {

@@ -139,7 +139,8 @@ public final class TicketWaits {
 
     private <M extends Machine<?>, P extends AwaitedTicket> P await(
             TicketQuery<M, P> ticketQuery, ImplicitSession implicitSession, Duration timeout) {
-        var interval = Duration.ofMillis(Math.min(implicitSession.ttlMillis() / KEEPALIVES_PER_TTL, LongPoll.STEP.toMillis()));
+        var interval =
+                Duration.ofMillis(Math.min(implicitSession.ttlMillis() / KEEPALIVES_PER_TTL, LongPoll.STEP.toMillis()));
         var requestOrigin = RequestOrigin.current();
         return LongPoll.inSteps(timeout, interval, step -> await(ticketQuery, step), seen -> {
             boolean continues = seen.isWaiting() && requestOrigin.isConnected();

@@ -133,8 +133,11 @@ class LockBatchControllerTest {
     }
 
     private Http.Answer poll(String time, String... operations) {
-        return http.post(
-                BATCH, "{\"poll\": \"" + time + "\", " + body(operations).substring(1));
+        return http.post(BATCH, polled(time, operations));
+    }
+
+    private static String polled(String time, String... operations) {
+        return "{\"poll\": \"" + time + "\", " + body(operations).substring(1);
     }
 
     private long announcedGrants(String query) {
@@ -175,7 +178,7 @@ class LockBatchControllerTest {
 
     @Test
     void partlyAppliedBatchHasAnUnknownOutcomeAndCanBeRepeatedUnderItsKey() {
-        var body = body(acquire("alice", "1m"), acquire("bob", "1m"));
+        var body = polled("0s", acquire("alice", "1m"), acquire("bob", "1m"));
         consensus.failNext(() -> new OverloadedException("full"));
 
         assertThat(http.post(BATCH, body, "Idempotency-Key", lock).code()).isEqualTo("outcome-unknown");
@@ -201,8 +204,8 @@ class LockBatchControllerTest {
 
     @Test
     void fenceGuardsEveryOperation() {
-        var answer =
-                http.post(BATCH, body(acquire("alice", "0s"), acquire("bob", "1m")), "If-Fence", "lock=none;token=1");
+        var answer = http.post(
+                BATCH, polled("0s", acquire("alice", "0s"), acquire("bob", "1m")), "If-Fence", "lock=none;token=1");
 
         assertThat(statuses(answer.json().path("results"))).containsExactly(412, 412);
     }
@@ -266,7 +269,7 @@ class LockBatchControllerTest {
     }
 
     private JsonNode send(String... operations) {
-        var answer = http.post(BATCH, body(operations));
+        var answer = poll("0s", operations);
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         return answer.json().path("results");
     }

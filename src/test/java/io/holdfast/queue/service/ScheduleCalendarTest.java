@@ -112,7 +112,8 @@ class ScheduleCalendarTest {
             @daily             | false
             """)
     void onlyNumberedWeekdaysInTheFormOfQuartzAreAmbiguous(String cron, boolean isAmbiguous) {
-        assertThat(CronSyntax.quartzDifference(CronSyntax.normalize(cron)) != null).isEqualTo(isAmbiguous);
+        assertThat(CronSyntax.quartzDifference(CronSyntax.normalize(cron)) != null)
+                .isEqualTo(isAmbiguous);
     }
 
     @Test

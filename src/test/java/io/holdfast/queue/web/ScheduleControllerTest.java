@@ -2,6 +2,11 @@ package io.holdfast.queue.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.Command;
+import io.holdfast.core.Request;
+import io.holdfast.queue.ScheduleCommand;
+import io.holdfast.queue.ScheduleDefinition;
+import io.holdfast.queue.service.ScheduleOperations;
 import io.holdfast.testing.Eventually;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
@@ -9,6 +14,7 @@ import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.Page;
 import io.holdfast.web.SettableScheduleClock;
 import io.holdfast.web.SwitchableFeatureLevel;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -27,6 +33,7 @@ class ScheduleControllerTest {
 
     private static final String PATH = "queues/$q/schedules/s";
     private static final String HOURLY = "{'every':'1h','message':{'body':1}}";
+    private static final String QUARTZ = "{'cron':'0 0 12 ? * 2','message':{'body':1}}";
 
     private final QueueCalls calls;
     private final SettableScheduleClock clock;
@@ -362,13 +369,47 @@ class ScheduleControllerTest {
     }
 
     @Test
-    void numberedWeekdaysOfQuartzAreAcceptedWithAWarning() {
-        var settings = "{'cron':'0 0 12 ? * 2-6','message':{'body':1}}";
+    void numberedWeekdaysOfQuartzAreRejected() {
+        var plan = calls.post("definitions/plan", "{'schedules':{'$q':{'s':" + QUARTZ + "}}}");
 
-        var plan = calls.post("definitions/plan", "{'schedules':{'$q':{'s':" + settings + "}}}");
+        for (var answer : List.of(plan, define(QUARTZ))) {
+            assertThat(answer.status()).isEqualTo(400);
+            assertThat(answer.detail()).contains("Quartz", "SUN to SAT");
+        }
+        assertThat(define(HOURLY).status()).isEqualTo(201);
+        assertThat(define(QUARTZ).status()).isEqualTo(400);
+    }
 
-        assertThat(plan.json().at("/warnings/0").asString()).contains("Quartz");
-        assertThat(define(settings).json().at("/warnings/0").asString()).contains("Quartz");
-        assertThat(define(HOURLY).json().has("warnings")).isFalse();
+    @Test
+    void storedScheduleKeepsItsNumberedWeekdays(@Autowired ScheduleOperations schedules) {
+        define(HOURLY);
+        var target = schedules.target(calls.expand("$q"), "s");
+        var hourly = schedules.get(target).definition();
+        var timing = new ScheduleDefinition.Timing("0 0 12 ? * 2", 0, "UTC");
+        var stored = new ScheduleDefinition(timing, hourly.overlap(), hourly.catchUpMillis(), hourly.message());
+        long next = Instant.parse("2027-03-30T12:00:00Z").toEpochMilli();
+        target.group()
+                .submitOwn(Request.unkeyed(new ScheduleCommand.DefineSchedule(
+                        target.id(), stored, ScheduleCommand.Activity.UNCHANGED, next, Command.ANY_VERSION, null)));
+
+        var declared = define(QUARTZ).json();
+
+        assertThat(declared.at("/next/1").asString()).as("a Tuesday").startsWith("2027-04-06");
+        assertThat(declared.at("/warnings/0").asString()).contains("Quartz");
+        assertThat(calls.post("definitions/plan", "{'schedules':{'$q':{'s':" + QUARTZ + "}}}")
+                        .status())
+                .isEqualTo(200);
+        assertThat(define(QUARTZ.replace("* 2", "* 3")).status()).isEqualTo(400);
+    }
+
+    @Test
+    void latestMissedOccurrenceIsSentHoweverLate() {
+        define("{'cron':'30 2 * * *','message':{'body':1}}");
+
+        clock.set("2027-03-30T23:00:00Z");
+
+        Eventually.until(() -> calls.get(PATH).path("sent").asInt() == 1, () -> "" + calls.get(PATH));
+        assertThat(calls.get(PATH).at("/lastMessage/scheduledAt").asString()).isEqualTo("2027-03-30T02:30:00Z");
+        assertThat(calls.get(PATH).at("/skipped/missed").asInt()).isEqualTo(2);
     }
 }

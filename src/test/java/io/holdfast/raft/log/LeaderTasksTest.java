@@ -9,12 +9,15 @@ import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.core.Command;
 import io.holdfast.core.IdempotencyKey;
+import io.holdfast.core.ImplicitSession;
 import io.holdfast.core.Owner;
 import io.holdfast.core.Request;
 import io.holdfast.core.SessionId;
+import io.holdfast.lock.LockCommand;
 import io.holdfast.lock.LockCommand.Acquire;
 import io.holdfast.lock.LockMode;
 import io.holdfast.lock.LockName;
+import io.holdfast.lock.LockResult;
 import io.holdfast.replica.LogEntry;
 import io.holdfast.replica.RequestOutcome;
 import io.holdfast.session.SessionCommand.OpenSession;
@@ -204,6 +207,76 @@ class LeaderTasksTest {
         pass(TTL / 2);
         leaderTasks.tick();
         assertThat(log.expiries).hasSize(1);
+    }
+
+    @Test
+    void newLeaderContinuesFromItsLastReadingWithoutTheOutage() {
+        leaderTasks.end();
+        state.timeRecorder().accept(50_000);
+        pass(10_000);
+
+        leaderTasks.begin();
+
+        assertThat(leaderTasks.clockMillis()).isEqualTo(50_000);
+    }
+
+    @Test
+    void reelectedLeaderKeepsItsIdleTime() {
+        pass(1_500);
+        leaderTasks.tick();
+        leaderTasks.end();
+        pass(10_000);
+        leaderTasks.tick();
+
+        leaderTasks.begin();
+
+        assertThat(leaderTasks.clockMillis()).isEqualTo(1_500);
+    }
+
+    /** The leader in between had no reading, so its deadlines would pass 50 s early. */
+    @Test
+    void readingIsVoidOnceAnotherEntryIsApplied() {
+        leaderTasks.end();
+        state.timeRecorder().accept(50_000);
+        var delayed = state.timeRecorder();
+        apply(keyed("lease", new Acquire(PRINTER, new Owner(ALICE, ""), LockMode.X, 0, 500)));
+        delayed.accept(51_000);
+
+        leaderTasks.begin();
+
+        assertThat(leaderTasks.clockMillis()).isZero();
+    }
+
+    @Test
+    void idleTimeIsStoredEveryMinuteOnlyWhileAnythingAges() {
+        pass(LeaderTasks.IDLE_MILLIS_MAX - 1_000);
+        leaderTasks.tick();
+        assertThat(log.ticks).isEmpty();
+        pass(1_000);
+        leaderTasks.tick();
+        log.ticks.remove().complete(null);
+
+        applyExpiry();
+        state.apply(++index, new LogEntry(3_600_000, List.of()));
+        leaderTasks.begin();
+        pass(2 * LeaderTasks.IDLE_MILLIS_MAX);
+        leaderTasks.tick();
+        assertThat(log.ticks).isEmpty();
+    }
+
+    @Test
+    void extendedLeasePostponesTheExpiryOfASessionWithoutATtl() {
+        var bob = new ImplicitSession(new SessionId(2, 2), "bob", TTL, true);
+        var acquire = new Acquire(PRINTER, new Owner(bob.session(), ""), LockMode.X, 0, 5_000);
+        var granted =
+                (LockResult.Granted) apply(new Request(null, 0, bob, acquire)).result();
+        assertThat(leaderTasks.remainingMillis(bob.session())).hasValue(5_000);
+
+        apply(Request.unkeyed(new LockCommand.Extend(PRINTER, bob.session(), null, granted.token(), 9_000)));
+        assertThat(leaderTasks.remainingMillis(bob.session())).hasValue(9_000);
+
+        leaderTasks.begin();
+        assertThat(leaderTasks.remainingMillis(bob.session())).hasValue(9_000);
     }
 
     private void fallSilent() {

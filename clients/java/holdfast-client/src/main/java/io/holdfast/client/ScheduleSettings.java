@@ -45,7 +45,7 @@ public final class ScheduleSettings {
         return new ScheduleSettings(values.with("overlap", policy));
     }
 
-    /** Sets how late the latest missed occurrence may still be sent. The default is 1 hour. */
+    /** Sets how late the latest missed occurrence may still be sent. The default is 365 days. */
     public ScheduleSettings catchUp(Duration time) {
         return new ScheduleSettings(values.with("catchUp", time));
     }
