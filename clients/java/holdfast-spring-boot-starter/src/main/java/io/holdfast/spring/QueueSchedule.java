@@ -39,7 +39,7 @@ public @interface QueueSchedule {
     Overlap overlap() default Overlap.SKIP;
 
     /** How late the latest missed occurrence may still be sent. */
-    String catchUp() default "1h";
+    String catchUp() default "365d";
 
     /** The body of the messages, as JSON. */
     String body() default "{}";
