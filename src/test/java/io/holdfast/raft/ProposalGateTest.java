@@ -34,6 +34,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Slow
 @Concurrent
@@ -46,6 +48,7 @@ class ProposalGateTest {
         private final List<String> calls = new CopyOnWriteArrayList<>();
         private final List<Long> terms = new CopyOnWriteArrayList<>();
         private final AtomicInteger closed = new AtomicInteger();
+        private final AtomicInteger validChecks = new AtomicInteger();
         private final AtomicInteger voided = new AtomicInteger();
         private final List<RemoteQueryResult> values = new CopyOnWriteArrayList<>();
         private volatile Runnable beforeLeading = () -> {};
@@ -59,7 +62,7 @@ class ProposalGateTest {
             return new Pass() {
                 @Override
                 public boolean isValidIn(long term) {
-                    boolean isVoid = voided.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
+                    boolean isVoid = validChecks.getAndDecrement() <= 0 && voided.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
                     return !isVoid && terms.contains(term);
                 }
 
@@ -141,8 +144,10 @@ class ProposalGateTest {
     }
 
     /** Simulates a node that is deposed and re-elected between admitting a request and appending it. */
-    @Test
-    void requestWithAnInvalidatedAdmissionIsNotAppended() {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void requestWithAnInvalidatedAdmissionIsNotAppended(int validChecks) {
+        gate.validChecks.set(validChecks);
         gate.voided.set(1);
 
         assertThat(group.submit(add("one")).result()).isEqualTo(new Added(1));
@@ -150,6 +155,18 @@ class ProposalGateTest {
         assertThat(gate.calls).containsExactly("admitted", "withdrawn", "admitted", "events", "applied");
         assertThat(group.ask(new ValueOf(COUNTER))).isEqualTo(new Value(1));
         assertThat(group.leads()).isTrue();
+    }
+
+    /** Together, they exceed the 64 MB that Ratis allows for pending entries. */
+    @Test
+    void refusedEntriesDoNotUseUpTheCapacityOfTheLeader() {
+        gate.voided.set(24);
+        var large = new Add(COUNTER, 1, new Payload(new byte[3 << 20]));
+
+        var outcome = group.submit(new Request(new IdempotencyKey("tests", "large"), 1, null, large));
+
+        assertThat(outcome.result()).isEqualTo(new Added(1));
+        assertThat(gate.voided).hasValue(0);
     }
 
     /** A damaged entry is found only when it is applied, which may be after the election. */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -75,9 +76,13 @@ public final class ProposalBatch implements Message {
         return appended;
     }
 
-    /** Records that the entry was rejected before it was appended. */
-    synchronized void markRefused() {
-        appended = false;
+    /** Throws unless the entry may be appended, and then records that it was not. */
+    synchronized void refuseUnless(boolean mayAppend) throws StateMachineException {
+        if (!mayAppend) {
+            appended = false;
+            throw new StateMachineException(
+                    "the entry was admitted in an earlier term, or before the log was truncated", false);
+        }
     }
 
     /** Whether the gate's passes for all its requests are valid for an entry of this term. */

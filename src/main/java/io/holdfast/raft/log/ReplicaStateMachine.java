@@ -32,7 +32,6 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
-import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -285,6 +284,8 @@ public final class ReplicaStateMachine extends BaseStateMachine {
         if (!(request.getMessage() instanceof ProposalBatch batch)) {
             throw new IOException("entries can only be proposed locally");
         }
+        // Ratis reserves capacity for the entry next, and never frees it if preAppendTransaction refuses the entry.
+        batch.refuseUnless(mayAppend(batch));
         if (!batch.markAppended()) {
             throw new IOException("the entry's requests were rejected before it was appended");
         }
@@ -302,14 +303,14 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     @Override
     public TransactionContext preAppendTransaction(TransactionContext transaction) throws IOException {
         var request = transaction.getClientRequest();
-        if (request != null
-                && request.getMessage() instanceof ProposalBatch batch
-                && (durableIndex.isTruncating() || !listener.mayAppend(batch))) {
-            batch.markRefused();
-            throw new StateMachineException(
-                    "the entry was admitted in an earlier term, or before the log was truncated", false);
+        if (request != null && request.getMessage() instanceof ProposalBatch batch) {
+            batch.refuseUnless(mayAppend(batch));
         }
         return transaction;
+    }
+
+    private boolean mayAppend(ProposalBatch batch) {
+        return !durableIndex.isTruncating() && listener.mayAppend(batch);
     }
 
     @Override

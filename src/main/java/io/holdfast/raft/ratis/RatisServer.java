@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -24,6 +25,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.protocol.exceptions.TransferLeadershipException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -34,6 +36,10 @@ import org.slf4j.LoggerFactory;
 
 /** A thin wrapper around Ratis' server, which runs under one peer id. See docs/internals/ratis.md. */
 public final class RatisServer implements AutoCloseable {
+
+    /** The results after which Ratis keeps a transfer pending, with no timeout. Only its message names them. */
+    private static final Pattern IMMEDIATE_FAILURE =
+            Pattern.compile("COMPLETED_EXCEPTIONALLY|NULL_LOG_APPENDER|NULL_FOLLOWER");
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisServer.class);
 
@@ -155,10 +161,18 @@ public final class RatisServer implements AutoCloseable {
                         .build()))));
     }
 
-    /** Transfers leadership to a peer; returns once it leads, or throws. */
+    /**
+     * Transfers leadership to a peer; returns once it leads, or throws. After a transfer that fails at once, Ratis
+     * refuses all entries until the next election, so this server then steps down.
+     */
     public void transfer(RaftGroupId group, RaftPeerId to, long timeoutMillis) {
-        require(call(() -> server.transferLeadership(new TransferLeadershipRequest(
-                self, server.getId(), group, calls.incrementAndGet(), to, timeoutMillis))));
+        var reply = call(() -> server.transferLeadership(
+                new TransferLeadershipRequest(self, server.getId(), group, calls.incrementAndGet(), to, timeoutMillis)));
+        if (reply.getException() instanceof TransferLeadershipException failure
+                && IMMEDIATE_FAILURE.matcher(String.valueOf(failure.getMessage())).find()) {
+            stepDown(group, timeoutMillis);
+        }
+        require(reply);
     }
 
     /**
