@@ -42,7 +42,7 @@ final class ClusterLife implements AutoCloseable {
     private static final Duration LEADERSHIP_WAIT = Duration.ofSeconds(20);
     private static final String SCHEDULED_QUEUE = Deployment.queueIn(Deployment.DATA_GROUPS.getLast(), "ticks");
     private static final ClusterReport NO_REPORT = new ClusterReport(MissingNode.getInstance());
-    private static final Pattern REFUSAL = Pattern.compile("verdict=(DIVERGED|DISPUTED)|waits for .* before it votes");
+    private static final Pattern REFUSAL = Pattern.compile("verdict=(DIVERGED|DISPUTED)|does not vote, because");
 
     private final Path directory;
     private final boolean hasRelays;
@@ -54,6 +54,9 @@ final class ClusterLife implements AutoCloseable {
 
     /** The nodes that are impaired at any time during the current action. */
     private final Set<String> impaired = new TreeSet<>();
+
+    /** The nodes that were impaired before the current action. */
+    private Set<String> impairedBefore = Set.of();
 
     private Deployment deployment;
     private ClusterReport report = NO_REPORT;
@@ -82,8 +85,9 @@ final class ClusterLife implements AutoCloseable {
             external.redis.start();
         }
         boolean wasBusy = !model.idle;
+        impairedBefore = Set.copyOf(model.faults.keySet());
         impaired.clear();
-        impaired.addAll(model.faults.keySet());
+        impaired.addAll(impairedBefore);
         if (action.kind() == Kind.RESTORE) {
             // Writes after a backup are lost by design, so the applications stop first.
             traffic.close();
@@ -110,6 +114,12 @@ final class ClusterLife implements AutoCloseable {
             case RESTORE -> restore();
             case ADD -> {
                 external.certify(List.of(node));
+                if (model.storageNodes().equals(List.of("n1", node))) {
+                    // A sole founder admits a voter only once it is configured to join.
+                    impaired.add("n1");
+                    deployment.processes.prepareJoin(node);
+                    restart("n1");
+                }
                 deployment.start(node);
                 awaitNewMembership();
             }
@@ -324,9 +334,13 @@ final class ClusterLife implements AutoCloseable {
         assertThat(report.identity(node)).as("the identity of %s", node).isEqualTo(identity);
     }
 
-    private void keepOnly(List<String> majority) {
+    private void keepOnly(List<String> majority) throws IOException {
         impaired.addAll(model.nodes());
         model.nodes().forEach(deployment::kill);
+        // A node that failed earlier cannot tell whether the disks of the others are older copies.
+        for (var node : Collections.disjoint(majority, impairedBefore) ? List.<String>of() : majority) {
+            deployment.acceptDisk(node);
+        }
         majority.stream().sorted().forEach(deployment::start);
         awaitIntactNodes("listen", deployment::isListening);
         long started = System.nanoTime();

@@ -13,10 +13,12 @@ import io.holdfast.harness.Reply.Answered;
 import io.holdfast.life.ClusterModel.Member;
 import io.holdfast.placement.HashSlots;
 import io.holdfast.placement.SlotTable;
+import io.holdfast.raft.storage.DataDirectory;
 import io.holdfast.testing.Eventually;
 import io.holdfast.workload.ScheduleAudit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,6 +63,7 @@ final class Deployment implements AutoCloseable, ScheduleAudit.Requests {
     final ProcessCluster processes;
 
     private final ClusterModel model;
+    private final boolean hasSoleFounder;
     private final ExternalSystems external;
     private final ClientAccess admin;
     private final HttpApi http;
@@ -78,6 +81,7 @@ final class Deployment implements AutoCloseable, ScheduleAudit.Requests {
     /** @param hasRelays whether links can be blocked */
     Deployment(ClusterModel model, ExternalSystems external, boolean hasRelays) {
         this.model = model;
+        hasSoleFounder = model.members.size() == 1;
         this.external = external;
         admin = new ClientAccess(ExternalSystems.PLAIN ? null : external.authority.trusted(), ADMIN_KEY);
         var plan = external.configure(ClusterPlan.of("life", model.members.size()))
@@ -155,7 +159,7 @@ final class Deployment implements AutoCloseable, ScheduleAudit.Requests {
             properties.put("holdfast.cluster.join", processes.peerAddress(contact));
         } else if (!model.members.values().stream().allMatch(Member::isFounder)) {
             properties.put(
-                    "holdfast.cluster.discover",
+                    hasSoleFounder ? "holdfast.cluster.join" : "holdfast.cluster.discover",
                     others.stream().map(processes::peerAddress).collect(Collectors.joining(",")));
         }
         return properties;
@@ -171,6 +175,11 @@ final class Deployment implements AutoCloseable, ScheduleAudit.Requests {
     void kill(String node) {
         supervised.remove(node);
         processes.killIfRunning(node);
+    }
+
+    /** Accepts the disk of a stopped node, in case it cannot be confirmed at the next start. */
+    void acceptDisk(String node) throws IOException {
+        Files.writeString(processes.dataDirectory(node).resolve(DataDirectory.ACCEPTANCE), "");
     }
 
     void replaceDisk(String node) {

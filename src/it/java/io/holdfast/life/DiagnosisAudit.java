@@ -98,8 +98,8 @@ final class DiagnosisAudit {
         return switch (code) {
             case NO_FAULT_TOLERANCE -> model.storageNodes().size() < 3;
             case UPGRADE_UNFINISHED -> !model.released.isEmpty();
-            // Removals may unbalance the zones, and a founder learns of later nodes only when it restarts.
-            case PLACEMENT_AT_RISK, DISCOVERY_MISSING -> model.hasChangedMembers;
+            // Removals may unbalance the zones.
+            case PLACEMENT_AT_RISK -> model.hasChangedMembers;
             // The canaries and the queues with delivery limits keep their messages.
             case QUEUE_BACKLOG_OLD, MESSAGE_GROUP_STUCK ->
                 finding.subject().matches("queue (canaries\\d+|rate|group-rate|group-concurrency)");

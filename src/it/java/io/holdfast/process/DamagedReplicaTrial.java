@@ -16,7 +16,9 @@ import io.holdfast.testing.SpeedBound;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -209,6 +211,11 @@ class DamagedReplicaTrial {
         Thread.sleep(1_000); // time for the other node to record the acknowledged index
         cluster.isolate(knowing);
         cluster.kill(rolledBack);
+        // The copy must pass as intact, like one from the second in which the other node was isolated.
+        Files.copy(
+                cluster.dataDirectory(rolledBack).resolve("activity-counters"),
+                work.resolve("older/activity-counters"),
+                StandardCopyOption.REPLACE_EXISTING);
         cluster.wipe(rolledBack);
         FileSystemUtils.copyRecursively(work.resolve("older"), cluster.dataDirectory(rolledBack));
         cluster.links().silenceConnections(); // otherwise the cut links would deliver their buffered data

@@ -2,7 +2,6 @@ package io.holdfast.process;
 
 import static io.holdfast.diagnosis.FindingCode.AUTHENTICATION_OFF;
 import static io.holdfast.diagnosis.FindingCode.CLUSTER_DUPLICATED;
-import static io.holdfast.diagnosis.FindingCode.DISCOVERY_MISSING;
 import static io.holdfast.diagnosis.FindingCode.ELECTION_TIMEOUT_UNSUITABLE;
 import static io.holdfast.diagnosis.FindingCode.LIMIT_NEAR;
 import static io.holdfast.diagnosis.FindingCode.MEMORY_FULL;
@@ -51,7 +50,7 @@ class GrowthFindingsIT {
     private static final String ELECTION_MIN = "holdfast.raft.election-timeout-min";
     private static final String ELECTION_MAX = "holdfast.raft.election-timeout-max";
     private static final Pattern ADVISED_TIMEOUTS = Pattern.compile("set them to (\\d+ms) and (\\d+ms)");
-    private static final Pattern ADVISED_JOIN = Pattern.compile("Set (holdfast\\.cluster\\.join)=(\\S+)\\.$");
+    private static final Pattern ADVISED_JOIN = Pattern.compile("Set (holdfast\\.cluster\\.join)=(\\S+) ");
 
     @RegisterExtension
     static final FailureArtifacts ARTIFACTS = new FailureArtifacts();
@@ -88,6 +87,11 @@ class GrowthFindingsIT {
 
         cluster.configure("n2", ZONE, "b");
         cluster.join("n2");
+        var join = advice(at("n1").awaitFinding(SETTING_INVALID, "node n1"), ADVISED_JOIN);
+        cluster.configure("n1", join.group(1), join.group(2));
+        cluster.stop("n1");
+        cluster.start("n1");
+        cluster.awaitReady();
         at("n1").awaitReportWith(NO_FAULT_TOLERANCE, "cluster").assertWithout(SINGLE_NODE);
 
         cluster.configure("n3", ZONE, "c");
@@ -101,7 +105,6 @@ class GrowthFindingsIT {
     @Test
     @Order(2)
     @FindingScenario({
-        DISCOVERY_MISSING,
         PLACEMENT_AT_RISK,
         AUTHENTICATION_OFF,
         SETTING_INVALID,
@@ -124,7 +127,6 @@ class GrowthFindingsIT {
                         "1s"));
 
         var timeouts = advice(n2.awaitFinding(ELECTION_TIMEOUT_UNSUITABLE, "node n1"), ADVISED_TIMEOUTS);
-        var join = advice(n2.awaitFinding(DISCOVERY_MISSING, "node n1"), ADVISED_JOIN);
         assertThat(n2.awaitFinding(PLACEMENT_AT_RISK, "cluster").remedy()).isEqualTo("Set " + ZONE + " on n1.");
         assertThat(n2.awaitFinding(SETTING_INVALID, "node n1").summary()).contains("springdoc.use-fqn");
         var report = n2.awaitReportWith(AUTHENTICATION_OFF, "node n1");
@@ -132,7 +134,6 @@ class GrowthFindingsIT {
         assertThat(report.status()).isEqualTo("critical");
 
         cluster.configure("n1", ZONE, "a");
-        cluster.configure("n1", join.group(1), join.group(2));
         cluster.stop("n1");
         cluster.start("n1", Map.of(ELECTION_MIN, timeouts.group(1), ELECTION_MAX, timeouts.group(2)));
         cluster.awaitReady();

@@ -1,6 +1,7 @@
 package io.holdfast.process;
 
 import static io.holdfast.diagnosis.FindingCode.DIAGNOSIS_INCOMPLETE;
+import static io.holdfast.diagnosis.FindingCode.DISK_UNCONFIRMED;
 import static io.holdfast.diagnosis.FindingCode.LEADER_CHANGES;
 import static io.holdfast.diagnosis.FindingCode.NODE_DOWN;
 import static io.holdfast.diagnosis.FindingCode.NODE_FOREIGN;
@@ -21,6 +22,8 @@ import io.holdfast.harness.RoleCluster;
 import io.holdfast.harness.Uplink;
 import io.holdfast.testing.Eventually;
 import io.holdfast.workload.BulkEntries;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -71,18 +74,27 @@ class PeerFindingsIT {
     }
 
     @Test
-    @FindingScenario(NODE_NOT_FOLLOWING)
-    void nodeThatWaitsForAStoppedOneIsReportedUntilThatStarts() {
+    @FindingScenario({DISK_UNCONFIRMED, NODE_NOT_FOLLOWING})
+    void nodeThatWaitsForAStoppedOneIsReportedUntilThatStarts() throws IOException {
+        var counters = cluster.dataDirectory("n4").resolve("activity-counters");
+        Eventually.within(
+                RoleCluster.TIMEOUT,
+                () -> Files.exists(counters) && Files.readString(counters).contains("n4/"));
         cluster.kill("n5");
         cluster.kill("n4");
-        cluster.start("n4", Map.of("holdfast.verify.await-all-nodes", "true"));
+        // As if n4 had been active long after the running nodes last heard it.
+        Files.writeString(counters, Files.readString(counters).replace("n4/", "n4/100"));
+        cluster.start("n4");
 
         var report = at("n1").awaitReportWith(NODE_NOT_FOLLOWING, "node n4");
         assertThat(report.find(NODE_NOT_FOLLOWING, "node n5")).isEmpty();
-        Eventually.until(
-                RoleCluster.TIMEOUT, "the cause", () -> cluster.logs("n4"), log -> log.contains("before it votes"));
+        var finding = at("n1").awaitFinding(DISK_UNCONFIRMED, "node n4");
+        assertThat(finding.remedy()).startsWith("Start n5.").contains("accept-disk");
+        assertThat(cluster.logs("n4")).contains(finding.summary());
+        assertThat(api.http().get("n4", "/actuator/health").toString()).contains(finding.summary());
 
         cluster.start("n5");
+        at("n1").awaitGone(DISK_UNCONFIRMED);
         at("n1").awaitGone(NODE_NOT_FOLLOWING);
     }
 

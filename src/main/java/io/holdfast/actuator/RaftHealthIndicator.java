@@ -38,6 +38,9 @@ class RaftHealthIndicator implements HealthIndicator {
         if (isolation != null) {
             health.withDetail("isolation", isolation);
         }
+        if (coordinationGroup.abstention() instanceof String abstention) {
+            health.withDetail("abstention", abstention);
+        }
         if (isSpare) {
             health.withDetail("spare", true);
         }

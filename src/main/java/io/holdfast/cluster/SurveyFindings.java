@@ -17,9 +17,6 @@ import java.util.stream.Collectors;
 /** The findings that follow from the builds and settings which nodes of any release report about themselves. */
 public final class SurveyFindings {
 
-    /** Identifies the only setting error that is a risk instead of a fault, in the text that earlier releases send. */
-    public static final String OUTGROWN = "the cluster has outgrown holdfast.cluster.members";
-
     private SurveyFindings() {}
 
     /** Compares the nodes with each other, and with the feature level in use. */
@@ -40,9 +37,7 @@ public final class SurveyFindings {
     public static List<Finding> ofSettings(String node, List<String> errors) {
         var subject = FindingSubject.node(node);
         return errors.stream()
-                .map(error -> error.startsWith(OUTGROWN)
-                        ? Finding.ofMessage(FindingCode.DISCOVERY_MISSING, subject, "On " + node + ", ", error)
-                        : new Finding(
+                .map(error -> new Finding(
                                 FindingCode.SETTING_INVALID,
                                 subject.withAspect(error),
                                 "%s reports a wrong setting: %s%s"

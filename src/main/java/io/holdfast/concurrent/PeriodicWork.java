@@ -83,6 +83,8 @@ public enum PeriodicWork {
 
     /** Adds carriers to a stalled scheduler of virtual threads, for which any other task may be waiting. */
     CARRIER_WATCHDOG(Lane.OWN, 1_000),
+    /** Advances and stores the activity counters. Its forced writes must not delay the measurement of free space. */
+    ACTIVITY(Lane.OWN, 2_000),
     /** Renews and expires the leases of copies. Without leases, it runs every second. */
     CACHE_LEASES(Lane.OWN, 50),
     /** Evicts entries while memory is short. */

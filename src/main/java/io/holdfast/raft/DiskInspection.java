@@ -26,7 +26,7 @@ record DiskInspection(
 
     Outcome run(Identity identity) {
         var settings = new StartupDecision.Settings(
-                setup.node().role(), setup.members().joins(), setup.groups().dataGroups());
+                setup.node().role(), setup.members().joins(), setup.cluster().foundsAlone(), setup.groups().dataGroups());
         var recorded = new StartupDecision.Disk(identity, conflicts.recordedRefusal());
         var step = StartupDecision.of(settings, recorded, null);
         if (!(step instanceof Step.Inspect)) {
@@ -46,8 +46,12 @@ record DiskInspection(
         return new StartupDecision.Findings(
                 coordination.lastIndex() >= 0,
                 prepared.stream().skip(1).anyMatch(Prepared::isOnDisk),
+                coordination.members().stream()
+                        .filter(voter -> !voter.getId().toString().equals(identity.peer()))
+                        .map(setup.members()::addressOf)
+                        .toList(),
                 local.refusal(),
                 discarded,
-                discarded == null ? disk.outdated().missingEntries(identity, prepared) : null);
+                discarded == null ? disk.outdated().evidence(identity, prepared) : null);
     }
 }

@@ -5,6 +5,7 @@ import io.holdfast.raft.group.LocalNode;
 import io.holdfast.raft.health.NodeHealth;
 import io.holdfast.raft.membership.ClusterViews;
 import io.holdfast.raft.membership.MembershipMaintenance;
+import io.holdfast.raft.membership.OutdatedDisk;
 import io.holdfast.raft.storage.SharedStorage;
 import io.holdfast.raft.storage.StorageRefusedException;
 import io.holdfast.raft.verify.RebuildDecision;
@@ -23,6 +24,7 @@ record ExitCheck(
         SharedStorage storage,
         NodeHealth health,
         RebuildDecision rebuild,
+        OutdatedDisk outdatedDisk,
         MembershipMaintenance maintenance,
         ClusterViews views,
         IntConsumer exit) {
@@ -61,7 +63,7 @@ record ExitCheck(
             exit.accept(EXHAUSTED);
             return true;
         }
-        if (rebuild.isRestartDue()) {
+        if (rebuild.isRestartDue() || outdatedDisk.isRestartDue()) {
             LOG.error("this node is stopping with exit code {}; start it again to rebuild its replicas", REBUILD);
             exit.accept(REBUILD);
             return true;

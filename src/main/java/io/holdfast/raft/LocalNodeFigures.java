@@ -6,10 +6,8 @@ import io.holdfast.core.FeatureBound;
 import io.holdfast.raft.group.DiskLimit;
 import io.holdfast.raft.membership.ClusterConflicts;
 import io.holdfast.raft.membership.ClusterViews;
-import io.holdfast.raft.membership.FounderGuard;
 import java.lang.management.ManagementFactory;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Collects the statistics that this node reports to the others.
@@ -22,7 +20,6 @@ record LocalNodeFigures(
         DiskLimit disk,
         ClusterViews views,
         FeatureLevel features,
-        FounderGuard founderGuard,
         ClusterConflicts conflicts)
         implements Supplier<NodeFigures> {
 
@@ -39,10 +36,6 @@ record LocalNodeFigures(
                 free == Long.MAX_VALUE ? NodeFigures.UNKNOWN : free,
                 total == 0 ? NodeFigures.UNKNOWN : total,
                 NodeFigures.lags(views.groups()),
-                features.agreed() >= FeatureBound.REVISED_RULES ? settings.with(errors()) : null);
-    }
-
-    private Stream<String> errors() {
-        return Stream.concat(Stream.ofNullable(founderGuard.exposure()), conflicts.errors().stream());
+                features.agreed() >= FeatureBound.REVISED_RULES ? settings.with(conflicts.errors().stream()) : null);
     }
 }

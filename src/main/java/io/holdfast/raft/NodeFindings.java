@@ -14,6 +14,7 @@ import io.holdfast.diagnosis.Finding;
 import io.holdfast.diagnosis.FindingCode;
 import io.holdfast.diagnosis.FindingSource;
 import io.holdfast.diagnosis.FindingSubject;
+import io.holdfast.raft.group.Abstention;
 import io.holdfast.raft.group.DiskLimit;
 import io.holdfast.raft.group.ElectionTuner;
 import io.holdfast.raft.group.LocalNode;
@@ -24,14 +25,12 @@ import io.holdfast.raft.health.NodeHealth;
 import io.holdfast.raft.membership.ClusterBootstrap;
 import io.holdfast.raft.membership.ClusterConflicts;
 import io.holdfast.raft.membership.ClusterViews;
-import io.holdfast.raft.membership.FounderGuard;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.storage.DiskSpace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.springframework.util.StringUtils;
 
 /** The findings about this node's membership, settings, replicas, disk and memory. */
@@ -39,7 +38,6 @@ record NodeFindings(
         LocalNode local,
         ClusterBootstrap bootstrap,
         ClusterConflicts conflicts,
-        FounderGuard founderGuard,
         ElectionTuner electionTuner,
         NodeHealth health,
         ClusterViews views,
@@ -57,9 +55,12 @@ record NodeFindings(
     public List<Finding> findings() {
         var node = local.identity().node();
         var findings = new ArrayList<>(conflicts.findings());
-        ofState(node, local.state(), bootstrap.waitsFor()).ifPresent(findings::add);
-        var errors = Stream.concat(settingErrors.stream(), Stream.ofNullable(founderGuard.exposure()));
-        findings.addAll(SurveyFindings.ofSettings(node, errors.toList()));
+        if (local.abstention() instanceof Abstention abstention) {
+            findings.add(abstention.finding(node));
+        } else {
+            ofState(node, local.state(), bootstrap.waitsFor()).ifPresent(findings::add);
+        }
+        findings.addAll(SurveyFindings.ofSettings(node, settingErrors));
         var advice = electionTuner.status().advice();
         if (advice != null) {
             findings.add(Finding.ofMessage(
@@ -93,16 +94,11 @@ record NodeFindings(
                         "has no data, and waits to join: " + waitsFor,
                         "Start the other nodes. If they are running, correct this node's network, or its settings"
                                 + " holdfast.cluster.members, join and discover.");
-            case NodeState.Starting _, NodeState.Empty _, NodeState.Joining _ ->
+            case NodeState.Starting _, NodeState.Empty _, NodeState.Outdated _, NodeState.Joining _ ->
                 notMember(
                         node,
                         "is starting or joining, and does not serve yet",
                         "Wait. If this lasts, its log has the reason after \"waiting to join\".");
-            case NodeState.Outdated _ ->
-                notMember(
-                        node,
-                        "has an outdated disk, which lacks entries that it has acknowledged",
-                        "Start all other nodes. It rejoins by itself once they serve without it.");
             case NodeState.Removed _ ->
                 notMember(
                         node,

@@ -42,7 +42,6 @@ final class NodeParticipation {
 
     static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration LINGER = Duration.ofSeconds(10);
-    private static final Duration EVIDENCE_INTERVAL = Duration.ofMillis(500);
     private static final Logger LOG = LoggerFactory.getLogger(NodeParticipation.class);
 
     /** The data directory, and the components that may replace its contents at startup. */
@@ -110,9 +109,8 @@ final class NodeParticipation {
                 quarantine(cause);
                 yield new NodeState.Empty();
             }
-            case Step.AwaitMajority(var missingEntries) -> {
-                disk.outdated().abandon();
-                disk.outdated().record(missingEntries);
+            case Step.AwaitMajority(var evidence) -> {
+                disk.outdated().reject(evidence);
                 groups.forget();
                 yield new NodeState.Outdated(prepared.stream()
                         .filter(one -> one.isOnDisk() || LocalGroups.isCoordination(one.group()))
@@ -120,7 +118,7 @@ final class NodeParticipation {
                         .toList());
             }
             case Step.Recover _ -> {
-                disk.outdated().accept();
+                disk.outdated().beforeOpening();
                 yield new NodeState.Joining();
             }
         };
@@ -137,23 +135,33 @@ final class NodeParticipation {
     private void replaceOutdatedDisk(List<String> outdatedGroups) {
         try {
             while (!local.isLeaving() && !disk.outdated().isDispensable(outdatedGroups)) {
-                Thread.sleep(EVIDENCE_INTERVAL);
+                if (disk.outdated().obeyAcceptance()) {
+                    startAgain(this::recover);
+                    return;
+                }
+                Thread.sleep(OutdatedDisk.POLL_INTERVAL);
                 clusterBootstrap.learnMembers(local.identity());
             }
-            synchronized (this) {
-                if (!local.isLeaving()) {
-                    closeInterimPort();
-                    quarantine(Quarantine.OUTDATED);
-                    local.moveTo(new NodeState.Empty());
-                    start(List.of());
-                }
-            }
+            startAgain(() -> {
+                quarantine(Quarantine.OUTDATED);
+                disk.outdated().release();
+                local.moveTo(new NodeState.Empty());
+                return List.of();
+            });
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (UncheckedIOException e) {
             disk.storage().failed(e);
         } catch (RuntimeException e) {
-            local.refuse("the outdated data cannot be replaced (" + e + "); fix the cause and restart this node");
+            local.refuse("the outdated disk cannot be replaced or opened (" + e + "); fix the cause and restart this node");
+        }
+    }
+
+    /** Leaves the state {@code Outdated}, unless the node is shutting down. */
+    private synchronized void startAgain(Supplier<List<Prepared>> transition) {
+        if (!local.isLeaving()) {
+            closeInterimPort();
+            start(transition.get());
         }
     }
 

@@ -25,11 +25,11 @@ import io.holdfast.raft.group.RaftGroupStatuses;
 import io.holdfast.raft.group.ReplicaExecution;
 import io.holdfast.raft.health.HandoverPolicy;
 import io.holdfast.raft.membership.AcknowledgedPositions;
+import io.holdfast.raft.membership.ActivityCounters;
 import io.holdfast.raft.membership.AdmissionRequests;
 import io.holdfast.raft.membership.FounderGuard;
 import io.holdfast.raft.membership.GreetingExchange;
 import io.holdfast.raft.membership.MetadataSource;
-import io.holdfast.raft.membership.PeerLogs;
 import io.holdfast.raft.membership.Registrar;
 import io.holdfast.raft.peer.PeerMessenger;
 import io.holdfast.raft.peer.PeerRequest;
@@ -54,6 +54,7 @@ record PeerRequestDispatcher(
         FounderGuard founderGuard,
         GreetingExchange greetings,
         AcknowledgedPositions acknowledgedPositions,
+        ActivityCounters activityCounters,
         LeaderLossDetector leaderLossDetector,
         PeerLoadSurvey load,
         Heartbeats heartbeats,
@@ -69,7 +70,7 @@ record PeerRequestDispatcher(
             case PeerRequest.ClusterNotice notice -> founderGuard.receive(notice);
             case PeerRequest.Greet greet -> greetings.answer(greet.own());
             case PeerRequest.AskTime asked -> inGroup(asked.group(), GroupTimePoll::answer);
-            case PeerRequest.AskLogEnd asked -> PeerLogs.answer(local.group(asked.group()));
+            case PeerRequest.AskCounter asked -> new PeerResponse.Counter(self(), activityCounters.of(asked.peer()));
             case PeerRequest.TermOf asked -> inGroup(asked.group(), PeerRequestDispatcher::termOf);
             case PeerRequest.ConfirmIndex asked ->
                 inGroup(asked.group(), group -> new PeerResponse.Confirmed(group.confirmIndex(null)));

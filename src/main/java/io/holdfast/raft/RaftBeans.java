@@ -181,7 +181,6 @@ class RaftBeans {
                 raftNode.local,
                 raftNode.bootstrap,
                 membership.conflicts(),
-                membership.founderGuard(),
                 replicas.groups().electionTuner(),
                 raftNode.services.health(),
                 membership.views(),

@@ -155,7 +155,7 @@ final class RaftNode {
                     verdicts,
                     membership.features(),
                     membership.leadershipTransfer());
-            var outdatedDisk = new OutdatedDisk(storage.data(), groups, setup, peers.clients(), storage.shared());
+            var outdatedDisk = new OutdatedDisk(storage.data(), local, setup, peers.clients(), storage.shared(), membership.activityCounters());
             var ticker = new GroupTicker(local::groups, setup.scheduler());
             return new Replicas(groups, gates, memory, disk, verifier, outdatedDisk, ticker, logs);
         }
@@ -213,7 +213,6 @@ final class RaftNode {
                     replicas.disk(),
                     views,
                     features,
-                    membership.founderGuard(),
                     membership.conflicts());
             var heartbeats = new Heartbeats(
                     local,
@@ -235,6 +234,7 @@ final class RaftNode {
                     membership.founderGuard(),
                     membership.greetings(),
                     membership.acknowledgedPositions(),
+                    membership.activityCounters(),
                     membership.leaderLossDetector(),
                     membership.load(),
                     heartbeats,
@@ -332,7 +332,10 @@ final class RaftNode {
                 whileServing(now -> health.check(membership.coordination().leader(), now)));
         work.put(PeriodicWork.PROBES, whileServing(health::probe));
         work.put(PeriodicWork.VERIFICATION, whileServing(_ -> verifier.tick()));
-        work.put(PeriodicWork.REBUILD, whileServing(_ -> verifier.checkRebuild()));
+        work.put(PeriodicWork.REBUILD, whileServing(_ -> {
+ verifier.checkRebuild();
+ replicas.outdatedDisk().discardAcceptance();
+}));
         work.put(
                 PeriodicWork.REPLICATION,
                 whileServing(now -> watchdogs.tick(local.groups(), membership.failureDetector()::isAlive, now)));
@@ -345,6 +348,7 @@ final class RaftNode {
                 storage.shared(),
                 health,
                 verifier.rebuild(),
+                replicas.outdatedDisk(),
                 maintenance,
                 membership.views(),
                 setup.runtime().exit());

@@ -2,7 +2,10 @@ package io.holdfast.raft;
 
 import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.membership.BootstrapDecision;
+import io.holdfast.raft.membership.FounderGuard;
 import io.holdfast.store.Identity;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +17,11 @@ final class StartupDecision {
     private static final String ROLE_REMEDY =
             "remove the node from the cluster, delete its data directory and start it again";
 
-    /** @param joins whether {@code holdfast.cluster.join} is set */
-    record Settings(NodeRole role, boolean joins, int dataGroups) {}
+    /**
+     * @param joins whether {@code holdfast.cluster.join} is set
+     * @param foundsAlone whether the node would found a cluster by itself if its disk were empty
+     */
+    record Settings(NodeRole role, boolean joins, boolean foundsAlone, int dataGroups) {}
 
     /** @param recordedRefusal why this node yielded to another cluster in an earlier run; null if it has not */
     record Disk(Identity identity, @Nullable String recordedRefusal) {}
@@ -24,16 +30,18 @@ final class StartupDecision {
      * What the replicas on the disk and the answers of other nodes show. Each text is null if its condition is absent.
      *
      * @param hasCoordinationLog whether the disk has entries of the coordination group
+     * @param otherVoters the addresses of the other members of the coordination group, according to the disk
      * @param objection why another node forbids this one to serve
      * @param divergence why the replica of the coordination group is discarded; the other nodes have agreed to that
-     * @param missingEntries which acknowledged entries the disk lacks
+     * @param outdated the evidence that the disk is an older copy
      */
     record Findings(
             boolean hasCoordinationLog,
             boolean hasDataReplicas,
+            List<String> otherVoters,
             @Nullable String objection,
             @Nullable String divergence,
-            @Nullable String missingEntries) {}
+            @Nullable String outdated) {}
 
     /** The next step of the node. */
     sealed interface Step {
@@ -52,7 +60,7 @@ final class StartupDecision {
         record Discard(String cause) implements Step {}
 
         /** Keep the groups closed until a majority serves without this disk. */
-        record AwaitMajority(String missingEntries) implements Step {}
+        record AwaitMajority(String evidence) implements Step {}
 
         /** Open the groups on the disk. */
         record Recover() implements Step {}
@@ -80,20 +88,25 @@ final class StartupDecision {
         if (mismatch != null) {
             return new Step.Refuse(mismatch);
         }
-        return findings == null ? new Step.Inspect() : afterInspection(settings.role(), identity, findings);
+        return findings == null ? new Step.Inspect() : afterInspection(settings, identity, findings);
     }
 
-    private static Step afterInspection(NodeRole role, Identity identity, Findings findings) {
+    private static Step afterInspection(Settings settings, Identity identity, Findings findings) {
         // First, so that a refused node leaves its data as it is.
         if (findings.objection() != null) {
             return new Step.Refuse(findings.objection());
         }
+        boolean isSoleFounder = identity.founders().keySet().equals(Set.of(identity.node()));
+        if (isSoleFounder && settings.foundsAlone() && !findings.otherVoters().isEmpty()) {
+            return new Step.Refuse("the cluster has grown, but " + FounderGuard.hazard(findings.otherVoters()));
+        }
         if (findings.divergence() != null) {
             return new Step.Discard(findings.divergence());
         }
-        if (findings.missingEntries() != null) {
-            return new Step.AwaitMajority(findings.missingEntries());
+        if (findings.outdated() != null) {
+            return new Step.AwaitMajority(findings.outdated());
         }
+        var role = settings.role();
         // Groups would keep counting on the replicas that the node abandons in these roles.
         boolean isVoter = identity.peer().equals(identity.node()) || findings.hasCoordinationLog();
         if (role == NodeRole.EDGE && (isVoter || findings.hasDataReplicas())) {

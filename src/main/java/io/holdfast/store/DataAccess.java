@@ -11,7 +11,7 @@ public final class DataAccess {
 
     /** The files that the node itself writes; the root of a volume may have more, such as {@code lost+found}. */
     private static final Pattern OWN =
-            Pattern.compile("identity\\.json|feature-level|spare|(durable|absent|clock)-.+|raft|audit");
+            Pattern.compile("identity\\.json|feature-level|activity-counters|spare|(durable|absent|clock)-.+|raft|audit");
 
     private DataAccess() {}
 

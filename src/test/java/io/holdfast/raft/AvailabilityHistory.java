@@ -190,7 +190,6 @@ final class AvailabilityHistory implements AutoCloseable {
         cluster.startAll();
         if (founding == Founding.GROWN) {
             cluster.grow("n2", "n3");
-            cluster.discover("n2");
         }
         settle();
         assertServes();
@@ -374,13 +373,18 @@ final class AvailabilityHistory implements AutoCloseable {
         GROUPS.forEach(group -> writes.assertServes(cluster.running().getFirst(), group));
     }
 
-    private void assertAnyMajorityServes() {
+    private void assertAnyMajorityServes() throws IOException {
         var majority =
                 choose(nodes.stream().filter(node -> !node.equals(rejoining)).toList(), nodes.size() / 2 + 1);
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(random.nextInt(rejoining.isEmpty() ? 300 : 5_000)));
         events.add("only " + majority);
+        boolean stopsTogether = cluster.running().containsAll(majority);
         cluster.crash(cluster.running());
         majority.forEach(this::stopStranger);
+        // A node that stopped earlier cannot tell whether the disks of the others are older copies.
+        for (var node : stopsTogether ? List.<String>of() : majority) {
+            cluster.acceptDisk(node);
+        }
         majority.forEach(cluster::restart);
         long started = System.nanoTime();
         assertServes();

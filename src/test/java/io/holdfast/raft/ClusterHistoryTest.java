@@ -93,7 +93,6 @@ class ClusterHistoryTest {
         if (byGrowth) {
             write("n1");
             cluster.grow("n2", "n3");
-            cluster.discover("n2");
         }
     }
 

@@ -30,6 +30,7 @@ import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerTls;
+import io.holdfast.raft.storage.DataDirectory;
 import io.holdfast.raft.storage.DiskSpace;
 import io.holdfast.raft.storage.SnapshotTrigger;
 import io.holdfast.raft.transport.PeerAddress;
@@ -86,7 +87,7 @@ final class LocalCluster implements AutoCloseable {
     private SnapshotTrigger.Tolerance tolerance;
     private ConsensusProperties tuning = SMALL;
     private VerifyProperties verify =
-            new VerifyProperties(Duration.ofDays(1), VerifyProperties.DivergenceAction.REBUILD, false);
+            new VerifyProperties(Duration.ofDays(1), VerifyProperties.DivergenceAction.REBUILD);
     private BiConsumer<String, TestNode> beforeStart = (_, _) -> {};
     private volatile ToLongFunction<String> stateBytesMax =
             _ -> NodeRuntime.PROCESS.heapBytes() / 100 * MemoryProperties.PERCENT_DEFAULT;
@@ -160,8 +161,8 @@ final class LocalCluster implements AutoCloseable {
     }
 
     /** Applies to nodes that are started after this call. */
-    LocalCluster verifying(Duration interval, VerifyProperties.DivergenceAction action, boolean awaitAllNodes) {
-        verify = new VerifyProperties(interval, action, awaitAllNodes);
+    LocalCluster verifying(Duration interval, VerifyProperties.DivergenceAction action) {
+        verify = new VerifyProperties(interval, action);
         return this;
     }
 
@@ -279,16 +280,37 @@ final class LocalCluster implements AutoCloseable {
         return start(node, dataGroups);
     }
 
+    /** A sole founder is configured to join the nodes that were added, unless it restores a backup. */
     RatisCoordinationGroup start(String node, int configuredGroups) {
-        return start(
-                node,
-                configuredGroups,
-                new ClusterProperties(name, members, List.of(), discover, voters, replaceAfter));
+        var added = members.size() == 1 && archive == null
+                ? joined.values().stream().map(LocalCluster::addressIn).toList()
+                : List.<String>of();
+        return start(node, configuredGroups, new ClusterProperties(name, members, added, discover, voters, replaceAfter));
+    }
+
+    /** Starts a founder with the configuration from before any node was added. */
+    void startAsFounded(String node) {
+        start(node, dataGroups, new ClusterProperties(name, members, List.of(), List.of(), voters, replaceAfter));
     }
 
     /** Starts or restarts a node that joins the cluster through the members' contact addresses. */
     RatisCoordinationGroup join(String node) {
-        return joinAs(node, joined.computeIfAbsent(node, LocalCluster::entry));
+        if (!joined.containsKey(node)) {
+            prepareGrowth(node);
+        }
+        return joinAs(node, entryOf(node));
+    }
+
+    /** Gives these nodes their addresses. A sole founder is restarted, because it must be configured to join them. */
+    void prepareGrowth(String... added) {
+        boolean isFirstGrowth = members.size() == 1 && joined.isEmpty();
+        Stream.of(added).forEach(node -> joined.computeIfAbsent(node, LocalCluster::entry));
+        if (isFirstGrowth && nodes.containsKey("n1")) {
+            stop("n1");
+            archive = null;
+            start("n1");
+            awaitReady("n1");
+        }
     }
 
     /** Starts a node of this cluster as if it were new, with {@code join} set to the addresses of all nodes. */
@@ -390,6 +412,7 @@ final class LocalCluster implements AutoCloseable {
 
     /** Adds voters one at a time. */
     void grow(String... added) {
+        prepareGrowth(added);
         for (var node : added) {
             join(node);
             awaitReady(node);
@@ -493,6 +516,11 @@ final class LocalCluster implements AutoCloseable {
 
     Path data(String node) {
         return root.resolve(node);
+    }
+
+    /** Accepts the node's disk, as an operator does. */
+    void acceptDisk(String node) throws IOException {
+        Files.createFile(data(node).resolve(DataDirectory.ACCEPTANCE));
     }
 
     /** Removes the data of a stopped node in one step, because Ratis may still be storing a last vote. */

@@ -151,7 +151,8 @@ class NameClaimTest {
                     null,
                     false,
                     List.of(),
-                    null);
+                    null,
+ 0);
 
             var response =
                     (PeerResponse.Declined) node.clusterMembership().greetings().answer(earlier);
@@ -177,7 +178,8 @@ class NameClaimTest {
                 "probe",
                 true,
                 List.of(),
-                null);
+                null,
+ 0);
         return ((PeerResponse.Greeted) node.clusterMembership().greetings().answer(probe)).own();
     }
 

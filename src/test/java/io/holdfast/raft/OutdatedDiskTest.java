@@ -4,8 +4,9 @@ import static io.holdfast.session.SessionPrimitive.SESSIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.core.SessionId;
-import io.holdfast.raft.config.VerifyProperties;
+import io.holdfast.raft.storage.DataDirectory;
 import io.holdfast.session.SessionCommand.OpenSession;
 import io.holdfast.store.Quarantine;
 import io.holdfast.testing.Concurrent;
@@ -14,12 +15,13 @@ import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node's disk is rolled back to an older copy, as when a virtual machine snapshot is restored. */
 @Timeout(180)
@@ -28,6 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 class OutdatedDiskTest {
 
     private static final int SESSIONS_EACH = 30;
+
+    /** More steps of an activity counter than may separate nodes that stop together. */
+    private static final int LONG_STEPS = 8;
 
     @TempDir
     private Path root;
@@ -129,97 +134,152 @@ class OutdatedDiskTest {
         }
     }
 
-    @Test
-    void noLeaderIsElectedWhileARestartedNodeWaitsForAllPeers() throws Exception {
-        try (var cluster = LocalCluster.open(root, 3, 0)
-                .verifying(Duration.ZERO, VerifyProperties.DivergenceAction.REPORT, true)
-                .startAll()) {
+    /** Only n1 has the latest entries, and every node has restarted. The copy has opened its groups by then. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void olderCopyDoesNotVoteWithALaggingNode(boolean isCopiedFirst) throws Exception {
+        try (var cluster = LocalCluster.open(root, 3, 1).startAll()) {
+            awaitActivity(cluster, 1);
+            if (!isCopiedFirst) {
+                cluster.stop("n3");
+                awaitActivity(cluster, LONG_STEPS);
+            }
+            cluster.stop("n2");
+            save(cluster, "n2");
+            cluster.start("n2");
+            awaitActivity(cluster, 1);
+            cluster.stop("n3");
             openSessions(cluster);
+            cluster.crash(cluster.running());
+            putBack(cluster, "n2");
+
+            List.of("n2", "n3").forEach(cluster::start);
+
+            awaitAbstention(cluster, isCopiedFirst ? "is outdated: n3 has heard" : "only n1 can tell");
+            cluster.start("n1");
+            Eventually.until(() -> cluster.exitCode("n2") != null, "n2 is still running");
+            assertThat(cluster.exitCode("n2")).isEqualTo(ExitCheck.REBUILD);
+            cluster.stop("n2");
+            var back = cluster.start("n2");
+            cluster.awaitReady("n2");
+            assertThat(back.abstention()).isNull();
+            assertThat(sessionsOn(back)).isEqualTo(sessions);
+        }
+    }
+
+    @Test
+    void lastMajorityServesAgainWithoutAnOperator() throws Exception {
+        try (var cluster = LocalCluster.open(root, 3, 1).startAll()) {
+            awaitActivity(cluster, 1);
             cluster.stop("n1");
+            awaitActivity(cluster, LONG_STEPS);
+
             cluster.stop("n2");
             cluster.start("n2");
+            openSessions(cluster);
 
-            Thread.sleep(3_000);
-            assertThat(cluster.running()).noneMatch(node -> cluster.node(node).leads());
-            cluster.start("n1");
+            cluster.crash(cluster.running());
+            List.of("n2", "n3").forEach(cluster::start);
+            openSessions(cluster);
 
+            // The time without a majority does not count, because n2 can acknowledge nothing.
+            cluster.stop("n3");
+            Thread.sleep(PeriodicWork.ACTIVITY.period().multipliedBy(LONG_STEPS));
+            cluster.stop("n2");
+            List.of("n2", "n3").forEach(cluster::start);
             cluster.running().forEach(cluster::awaitReady);
             assertThat(sessionsOn(cluster.leader())).isEqualTo(sessions);
         }
     }
 
-    /**
-     * Leaves n2 with an outdated disk and n3 lagging, both running. Only n1 has the latest entries; it has answered n2
-     * after a restart, so it recalled no positions, and has stopped again.
-     */
-    private void rollBackWithRestartedWitness(LocalCluster cluster) throws IOException {
-        cluster.verifying(Duration.ZERO, VerifyProperties.DivergenceAction.REPORT, true);
-        openSessions(cluster);
-        cluster.stop("n2");
-        save(cluster, "n2");
-        cluster.start("n2");
-        cluster.awaitReady("n2");
-        cluster.stop("n3");
-        openSessions(cluster);
-        List.of("n1", "n2").forEach(cluster::stop);
-        putBack(cluster, "n2");
+    @Test
+    void nodeThatOutlivedItsPartnerVotesOnceAnOperatorAcceptsItsDisk() throws Exception {
+        try (var cluster = LocalCluster.open(root, 3, 1).startAll()) {
+            awaitActivity(cluster, 1);
+            cluster.stop("n3");
+            var acceptance = cluster.data("n2").resolve(DataDirectory.ACCEPTANCE);
+            cluster.acceptDisk("n2");
+            Eventually.until(() -> Files.notExists(acceptance), "a needless acceptance is kept");
+            awaitActivity(cluster, LONG_STEPS);
+            openSessions(cluster);
+            cluster.crash(cluster.running());
+            List.of("n3", "n2").forEach(cluster::start);
+            awaitAbstention(cluster, "only n1 can tell");
+            cluster.stop("n2");
+            cluster.start("n2");
+            awaitAbstention(cluster, "only n1 can tell");
 
-        List.of("n1", "n2").forEach(cluster::start);
-        cluster.stop("n1");
-        cluster.verifying(Duration.ZERO, VerifyProperties.DivergenceAction.REPORT, false);
-        cluster.start("n3");
+            cluster.acceptDisk("n2");
+
+            cluster.running().forEach(cluster::awaitReady);
+            assertThat(sessionsOn(cluster.leader())).isEqualTo(sessions);
+            assertThat(acceptance).doesNotExist();
+        }
+    }
+
+    @Test
+    void outdatedDiskThatAnOperatorHasAcceptedStaysAccepted() throws Exception {
+        try (var cluster = LocalCluster.open(root, 3, 1).startAll()) {
+            openSessions(cluster);
+            cluster.stop("n2");
+            save(cluster, "n2");
+            cluster.start("n2");
+            awaitActivity(cluster, 2);
+            cluster.crash(cluster.running());
+            putBack(cluster, "n2");
+            List.of("n3", "n2").forEach(cluster::start);
+            awaitAbstention(cluster, "is outdated: n3 has heard");
+
+            cluster.acceptDisk("n2");
+
+            awaitActivity(cluster, 1);
+            cluster.stop("n2");
+            var back = cluster.start("n2");
+            cluster.awaitReady("n2");
+            assertThat(back.view().coordination().peer()).isEqualTo("n2");
+            assertThat(sessionsOn(back)).isEqualTo(sessions);
+        }
+    }
+
+    /** Waits until all running nodes have stored a counter of n2 that is this many steps higher than now. */
+    private static void awaitActivity(LocalCluster cluster, int steps) {
+        long target = cluster.raftNode("n2").clusterMembership().activityCounters().of("n2") + steps;
         Eventually.until(
-                () -> cluster.raftNode("n2").group().ownTermConfirmation() != null,
-                () -> "n2 still waits for an answer");
+                () -> cluster.running().stream().allMatch(node -> storedActivity(cluster, node) >= target),
+                "the counter of n2 does not reach " + target);
     }
 
-    @Test
-    void nothingAcknowledgedIsLostWhenItsOnlyWitnessHasRestarted() throws Exception {
-        try (var cluster = LocalCluster.open(root, 3, 1).startAll()) {
-            rollBackWithRestartedWitness(cluster);
-
-            for (int attempt = 0; attempt < 30; attempt++) {
-                assertThat(cluster.running())
-                        .noneMatch(node -> cluster.node(node).leads());
-                Thread.sleep(100);
-            }
-            cluster.start("n1");
-
-            cluster.running().forEach(cluster::awaitReady);
-            assertThat(sessionsOn(cluster.leader())).isEqualTo(sessions);
+    private static long storedActivity(LocalCluster cluster, String node) {
+        try (var lines = Files.lines(cluster.data(node).resolve("activity-counters"))) {
+            return lines.filter(line -> line.startsWith("n2/"))
+                    .mapToLong(line -> Long.parseLong(line.substring("n2/".length())))
+                    .sum();
+        } catch (IOException _) {
+            return 0;
         }
     }
 
-    /** Two disks have failed then. To the waiting node, the lost entries may just as well have been uncommitted. */
-    @Test
-    void aLongerLogIsNoLongerAwaitedOnceItsDiskIsLost() throws Exception {
-        try (var cluster = LocalCluster.open(root, 3, 1).startAll()) {
-            rollBackWithRestartedWitness(cluster);
-
-            cluster.wipe("n1");
-            cluster.start("n1");
-
-            cluster.running().forEach(cluster::awaitReady);
-            assertThat(sessionsOn(cluster.leader())).isEqualTo(SESSIONS_EACH);
+    /** Requires that n2 gives this reason, and that no leader is elected for several election timeouts. */
+    private static void awaitAbstention(LocalCluster cluster, String reason) throws InterruptedException {
+        Eventually.until(() -> cluster.node("n2").abstention() != null, "n2 gives no reason");
+        assertThat(cluster.node("n2").abstention()).contains(reason, DataDirectory.ACCEPTANCE);
+        for (int attempt = 0; attempt < 30; attempt++) {
+            assertThat(cluster.running())
+                    .flatMap(node -> cluster.raftNode(node).groups())
+                    .noneMatch(group -> group.leader() != null);
+            Thread.sleep(100);
         }
     }
 
-    /** The configuration of n1 names no other node, and that of n3 names only n1. */
+    /** The member list of each node names no other one. */
     @Test
     void nodesOfAGrownClusterAskTheStoredMembers() throws IOException {
-        try (var cluster = LocalCluster.open(root, 1, 0)
-                .verifying(Duration.ZERO, VerifyProperties.DivergenceAction.REPORT, true)
-                .startAll()) {
+        try (var cluster = LocalCluster.open(root, 1, 0).startAll()) {
             cluster.grow("n2", "n3");
             openSessions(cluster);
             cluster.stop("n1");
             save(cluster, "n1");
-            cluster.stop("n2");
             cluster.start("n1");
-            assertThat(cluster.raftNode("n1").group().ownTermConfirmation())
-                    .as("n1 takes part without a response from n2")
-                    .isNull();
-            cluster.join("n2");
             cluster.running().forEach(cluster::awaitReady);
             cluster.stop("n3");
             openSessions(cluster);
@@ -246,7 +306,6 @@ class OutdatedDiskTest {
             cluster.start("n1");
             cluster.awaitReady("n1");
             cluster.grow("n2", "n3");
-            cluster.discover("n2");
             cluster.stop("n1");
             cluster.wipe("n1");
             cluster.start("n1");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 
-/** A cluster has grown from one node, whose configuration still lists only itself. */
+/** A cluster grows from one node. */
 @Timeout(180)
 @Slow
 @Concurrent
@@ -29,6 +29,40 @@ class SoleFounderTest {
     private Path root;
 
     @Test
+    void founderAdmitsVotersOnlyOnceItCannotFoundASecondCluster() throws Exception {
+        try (var cluster = LocalCluster.open(root, 1, 1)) {
+            cluster.prepareGrowth("n2", "n3");
+            cluster.startAsFounded("n1");
+            cluster.awaitReady("n1");
+            var original = cluster.raftNode("n1").clusterId();
+            var remedy = "holdfast.cluster.join=" + cluster.address("n2") + "," + cluster.address("n3");
+
+            List.of("n2", "n3").forEach(cluster::join);
+            var membership = cluster.raftNode("n1").clusterMembership();
+            Eventually.until(() -> cluster.node("n2").isSpare()
+                    && cluster.node("n3").isSpare()
+                    && membership.conflicts().findings().toString().contains(remedy));
+            assertThat(membership.nodeRegistry().currentVoters()).containsExactly("n1");
+
+            cluster.stop("n1");
+            cluster.start("n1");
+            stopFounder(cluster);
+            assertThatThrownBy(() -> cluster.startAsFounded("n1"))
+                    .isInstanceOf(ConfigurationRefusedException.class)
+                    .hasMessageContainingAll("holdfast.cluster.join=", cluster.address("n2"), cluster.address("n3"));
+
+            List.of("n2", "n3").forEach(cluster::stop);
+            cluster.wipe("n1");
+            cluster.start("n1");
+            Eventually.until(() -> cluster.raftNode("n1").waitsFor().startsWith("no member of cluster test responds"));
+            List.of("n2", "n3").forEach(cluster::join);
+            cluster.awaitReady("n1");
+            assertThat(cluster.raftNode("n1").clusterId()).isEqualTo(original);
+        }
+    }
+
+    /** This test and the next two restore the founder's configuration from before the growth. */
+    @Test
     void emptyFounderFormsNoSecondClusterWhileTheOtherVotersRun() throws IOException {
         try (var cluster = LocalCluster.open(root, 1, 0).startAll()) {
             cluster.grow("n2", "n3");
@@ -36,7 +70,7 @@ class SoleFounderTest {
             stopFounder(cluster);
             cluster.wipe("n1");
 
-            cluster.start("n1");
+            cluster.startAsFounded("n1");
             cluster.awaitReady("n1");
 
             assertThat(cluster.raftNode("n1").clusterId()).isEqualTo(original);
@@ -55,7 +89,7 @@ class SoleFounderTest {
             cluster.wipe("n1");
             FileSystemUtils.copyRecursively(root.resolve("alone"), cluster.data("n1"));
 
-            cluster.start("n1");
+            cluster.startAsFounded("n1");
 
             awaitExit(cluster, StorageRefusedException.EXIT_CODE);
         }
@@ -67,13 +101,12 @@ class SoleFounderTest {
         try (var cluster = LocalCluster.open(root, 1, 0).startAll()) {
             cluster.grow("n2", "n3");
             var original = cluster.raftNode("n1").clusterId();
-            assertThat(exposure(cluster)).contains("set holdfast.cluster.join=127.0.0.1:");
 
             stopFounder(cluster);
             cluster.stop("n2");
             cluster.stop("n3");
             cluster.wipe("n1");
-            cluster.start("n1");
+            cluster.startAsFounded("n1");
             cluster.awaitReady("n1");
             assertThat(cluster.raftNode("n1").clusterId()).isNotEqualTo(original);
             cluster.join("n2");
@@ -84,11 +117,9 @@ class SoleFounderTest {
 
             cluster.awaitLeader();
             cluster.wipe("n1");
-            cluster.discover("n2");
             cluster.start("n1");
             cluster.awaitReady("n1");
             assertThat(cluster.raftNode("n1").clusterId()).isEqualTo(original);
-            assertThat(exposure(cluster)).isNull();
         }
     }
 
@@ -120,10 +151,6 @@ class SoleFounderTest {
         cluster.awaitSettledMembers();
         cluster.stop("n1");
         cluster.awaitLeader();
-    }
-
-    private static String exposure(LocalCluster cluster) {
-        return cluster.raftNode("n1").clusterMembership().founderGuard().exposure();
     }
 
     private static void awaitExit(LocalCluster cluster, int code) {

@@ -48,6 +48,11 @@ public record ClusterProperties(
         }
     }
 
+    /** Whether a node with an empty disk may found a cluster without any other node. */
+    public boolean foundsAlone() {
+        return join.isEmpty() && members.size() <= 1;
+    }
+
     /** The properties of a cluster that is formed by the listed members. */
     public ClusterProperties(String name, List<String> members) {
         this(name, members, List.of(), List.of(), VOTERS_DEFAULT, REPLACE_AFTER_DEFAULT);

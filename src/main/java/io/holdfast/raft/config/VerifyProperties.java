@@ -9,14 +9,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param interval the time between two full checks of a group; zero disables periodic checks
  * @param onDivergence what a node does with a replica that differs from the majority
- * @param awaitAllNodes whether a restarted node stays out of elections and replication until every other node has
- *     confirmed that its disk is not an older copy
  */
 @ConfigurationProperties("holdfast.verify")
 public record VerifyProperties(
         @DefaultValue("24h") Duration interval,
-        @DefaultValue("rebuild") DivergenceAction onDivergence,
-        @DefaultValue("false") boolean awaitAllNodes) {
+        @DefaultValue("rebuild") DivergenceAction onDivergence) {
 
     private static final Duration INTERVAL_MIN = Duration.ofSeconds(10);
 

@@ -22,6 +22,7 @@ public final class LocalNode {
     private volatile Identity identity;
     private volatile @Nullable RatisServer server;
     private volatile List<LocalGroup> groups = List.of();
+    private volatile @Nullable Abstention abstention;
     private volatile boolean leaving;
 
     public LocalNode(Identity identity) {
@@ -94,6 +95,15 @@ public final class LocalNode {
     /** Why this node must exit; null unless it is {@linkplain NodeState.Refused refused}. */
     public @Nullable String refusal() {
         return state() instanceof NodeState.Refused(var reason) ? reason : null;
+    }
+
+    /** Why this node does not vote with its disk; null if it does, or if it just reaches no other node. */
+    public @Nullable Abstention abstention() {
+        return abstention;
+    }
+
+    public void abstain(@Nullable Abstention reason) {
+        abstention = reason;
     }
 
     /** Whether the process is shutting down, which it may do in any state. */

@@ -101,6 +101,11 @@ public final class NodeRegistry implements NodeRegions {
         return view(List.of()).isLeaving(node);
     }
 
+    public boolean isRemoved(String peer) {
+        var row = row(PeerDirectory.nodeOf(peer));
+        return row != null && row.peer().equals(peer) && row.standing() == NodeRecord.Status.REMOVED;
+    }
+
     public Topology topology() {
         return topology;
     }

@@ -8,12 +8,13 @@ import java.util.List;
  * <pre>
  * from                    to        when
  * Starting                Empty     the disk has no cluster id, or its diverged data was moved aside
- * Starting                Outdated  the disk lacks entries that this node has acknowledged
+ * Starting                Outdated  the disk is an older copy
  * Starting                Joining   the groups on the disk were recovered
  * Starting                Removed   the disk records the removal
  * Outdated                Empty     a majority serves without this node, whose data was moved aside
+ * Outdated                Joining   an operator has accepted the disk
  * Empty                   Joining   the node founds the cluster, or has found it
- * Joining                 Spare     the cluster has enough voters
+ * Joining                 Spare     the cluster accepts no further voter
  * Spare                   Joining   a voter position has become free
  * Joining, Spare          Member    the node votes, or its role needs no vote
  * Joining, Spare, Member  Removed   another node reports the removal
@@ -63,7 +64,7 @@ public sealed interface NodeState {
             case Starting _ -> false;
             case Empty _ -> this instanceof Starting || this instanceof Outdated;
             case Outdated _ -> this instanceof Starting;
-            case Joining _ -> this instanceof Starting || this instanceof Empty || this instanceof Spare;
+            case Joining _ -> this instanceof Starting || this instanceof Outdated || this instanceof Empty || this instanceof Spare;
             case Spare _ -> this instanceof Joining;
             case Member _ -> seeksVote;
             case Removed _ -> this instanceof Starting || this instanceof Member || seeksVote;

@@ -8,7 +8,6 @@ import io.holdfast.raft.storage.Divergence;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the evidence against a local replica, and derives its {@link TrustLevel}. Thread-safe. */
@@ -21,7 +20,6 @@ public final class ReplicaTrust {
 
     private volatile boolean awaitsNodes;
     private volatile boolean isDisputed;
-    private volatile TermIndex requiredEntry = TermIndex.INITIAL_VALUE;
 
     /** Withholds responses until the entries up to this index, which were read from disk, have been compared. */
     public void awaitComparison(long lastIndex) {
@@ -41,16 +39,6 @@ public final class ReplicaTrust {
     /** Keeps the replica out of consensus while it is not known whether its disk is an older copy. */
     public void awaitNodes(boolean awaits) {
         awaitsNodes = awaits;
-    }
-
-    /** Makes the replica vote as if its log reached at least this entry, which an older disk may have lost. */
-    public void requireOfCandidates(TermIndex entry) {
-        requiredEntry = entry;
-    }
-
-    /** Whether a candidate whose log ends with this entry may get the replica's vote. */
-    public boolean mayVoteFor(TermIndex lastEntry) {
-        return lastEntry.compareTo(requiredEntry) >= 0;
     }
 
     /** Records whether another replica differs without a majority for either. */
@@ -92,11 +80,9 @@ public final class ReplicaTrust {
     }
 
     public TrustLevel level() {
-        return awaitsNodes ? TrustLevel.EXCLUDED : levelAfterWaiting();
-    }
-
-    /** The level that applies once the replica no longer {@linkplain #awaitNodes waits} for other nodes. */
-    public TrustLevel levelAfterWaiting() {
+        if (awaitsNodes) {
+            return TrustLevel.EXCLUDED;
+        }
         var known = divergence.get();
         if (known != null) {
             return TrustLevel.of(known.verdict());

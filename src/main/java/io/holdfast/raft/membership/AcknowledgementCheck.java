@@ -49,7 +49,6 @@ final class AcknowledgementCheck {
 
     private final PeerDirectory peerDirectory;
     private final PeerClients peerClients;
-    private final PeerLogs peerLogs;
     private final String peer;
     private final String clusterId;
     private final PeerRequest.Introduce introduce;
@@ -69,11 +68,6 @@ final class AcknowledgementCheck {
     AcknowledgementCheck(NodeSetup setup, PeerClients peerClients, Identity self, List<Prepared> groups) {
         this.peerDirectory = setup.members();
         this.peerClients = peerClients;
-        this.peerLogs = new PeerLogs(
-                peerClients,
-                setup.verify().awaitAllNodes()
-                        ? groups.stream().map(Prepared::group).toList()
-                        : List.of());
         this.peer = self.peer();
         this.clusterId = self.clusterId();
         this.introduce = new PeerRequest.Introduce(setup.cluster().name(), self.node(), self.birth());
@@ -83,7 +77,6 @@ final class AcknowledgementCheck {
                 atStart.put(prepared.group().name(), prepared);
             }
             for (var member : prepared.members()) {
-
                 members.put(PeerDirectory.nodeOf(member.getId().toString()), peerDirectory.addressOf(member));
             }
         }
@@ -110,19 +103,14 @@ final class AcknowledgementCheck {
         return missing(address -> ask(address).thenApply(this::learnedBeforeStart));
     }
 
-    /** The addresses of the members that have not answered. Other nodes are asked too, but never awaited. */
-    List<String> unansweredMembers() {
-        return unanswered(members.values().stream());
-    }
-
-    /** Covers no group unless the node waits for all others. A node has answered only once it has reported its logs. */
-    PeerLogs peerLogs() {
-        return peerLogs;
+    /** The other members of the groups on disk, except those that are known to be removed. */
+    Set<String> members() {
+        return members.keySet();
     }
 
     /** Whether no further answer is expected. The disk of a node without peers may predate them. */
     boolean isComplete() {
-        return !answered.isEmpty() && unansweredMembers().isEmpty();
+        return !answered.isEmpty() && unanswered(members.values().stream()).isEmpty();
     }
 
     /** Asks the nodes that have answered which members were removed, or have moved, while this node was down. */
@@ -154,8 +142,7 @@ final class AcknowledgementCheck {
     private @Nullable String missing(Function<String, CompletableFuture<List<Acknowledgement>>> ask) {
         var asked = new LinkedHashMap<String, CompletableFuture<List<Acknowledgement>>>();
         unanswered(Stream.concat(members.values().stream(), peerDirectory.contactAddresses().stream()))
-                .forEach(address ->
-                        asked.put(address, ask.apply(address).thenCombine(peerLogs.ask(address), (known, _) -> known)));
+                .forEach(address -> asked.put(address, ask.apply(address)));
         for (var entry : asked.entrySet()) {
             var known = entry.getValue()
                     .handle((value, _) -> Optional.ofNullable(value))

@@ -2,7 +2,9 @@ package io.holdfast.raft.membership;
 
 import static io.holdfast.nodes.NodePrimitive.NODES;
 
+import io.holdfast.cluster.TrustLevel.Duty;
 import io.holdfast.concurrent.PeriodicWork;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.group.LeaderLossDetector;
 import io.holdfast.raft.group.LocalGroup;
@@ -12,6 +14,8 @@ import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.group.PeerLoadSurvey;
 import io.holdfast.raft.group.PeerNetwork;
+import io.holdfast.raft.group.RaftGroupStatuses;
+import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.UpgradeAgreement;
 import java.util.EnumMap;
 import java.util.List;
@@ -34,6 +38,7 @@ public record ClusterMembership(
         NodeRegistry nodeRegistry,
         UpgradeAgreement features,
         AcknowledgedPositions acknowledgedPositions,
+        ActivityCounters activityCounters,
         LeaderLossDetector leaderLossDetector,
         PeerLoadSurvey load,
         LeaderHints leaderHints,
@@ -89,7 +94,8 @@ public record ClusterMembership(
                 directory,
                 conflicts,
                 () -> local.group(LocalGroups.COORDINATION) instanceof LocalGroup group && group.leads());
-        var greetings = new GreetingExchange(setup, clients, local, conflicts, links, claims);
+        var counters = new ActivityCounters(Objects.requireNonNull(setup.node().dataDir()), local::identity);
+        var greetings = new GreetingExchange(setup, clients, local, conflicts, links, claims, counters);
         var founderGuard = new FounderGuard(setup, clients, registry, local::identity, conflicts);
         var registryRefresh = new RegistryRefresh(local, registry, metadata, features);
 
@@ -105,6 +111,7 @@ public record ClusterMembership(
                 features,
                 registrar,
                 voterSelection,
+                founderGuard,
                 () -> links.reachability().current(),
                 voters);
         var operations = new RatisMembershipOperations(
@@ -138,6 +145,9 @@ public record ClusterMembership(
         }));
         work.put(PeriodicWork.LEADER_LOAD, inCluster(local, leaderLoad::tick));
         work.put(PeriodicWork.ADDRESSES, inCluster(local, (_, _) -> greetings.storeAddresses()));
+        work.put(
+                PeriodicWork.ACTIVITY,
+                inCluster(local, (all, _) -> counters.tick(isActive(all, directory, features), registry::isRemoved)));
         Runnable refresh = () -> {
             positions.observe();
             load.tick();
@@ -147,6 +157,7 @@ public record ClusterMembership(
                 registry,
                 features,
                 positions,
+                counters,
                 leaderLoss,
                 load,
                 hints,
@@ -167,6 +178,16 @@ public record ClusterMembership(
                 new ClusterViews(setup, local, registry, metadata, features, hints, memberships, statuses),
                 refresh,
                 work);
+    }
+
+    /** Whether this node could acknowledge entries, and other nodes can hear its counter. */
+    private static boolean isActive(List<LocalGroup> groups, PeerDirectory directory, UpgradeAgreement features) {
+        return features.agreed() >= FeatureBound.SAFE_DEFAULTS
+                && !directory.others().isEmpty()
+                && groups.stream()
+                        .filter(group -> group.state().trust().permits(Duty.VOTE))
+                        .map(group -> RaftGroupStatuses.of(group, directory))
+                        .anyMatch(view -> view.leader() != null && !view.isCutOff());
     }
 
     /** Skips the task until this node knows its cluster. */

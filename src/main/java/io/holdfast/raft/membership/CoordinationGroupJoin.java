@@ -125,7 +125,8 @@ public final class CoordinationGroupJoin {
         var answer = admissions.ask(group.name(), identity, part, 0);
         if (answer instanceof PeerResponse.Admission full && full.stage() == PeerResponse.Stage.FULL) {
             onVacancy.accept(false);
-            logReason("the cluster has enough voters; this node is a spare, unless its role is data");
+            logReason("the cluster accepts no further voter; this node is a spare, unless its role is data."
+ + " If that is unexpected, run holdfast doctor");
             pause(SPARE_RETRY_MILLIS);
             return false;
         }

@@ -1,6 +1,8 @@
 package io.holdfast.raft.membership;
 
-import io.holdfast.cluster.SurveyFindings;
+import io.holdfast.cluster.ClusterNode;
+import io.holdfast.diagnosis.FindingCode;
+import io.holdfast.diagnosis.FindingSubject;
 import io.holdfast.raft.config.ClusterProperties;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.NodeRegistry;
@@ -11,29 +13,25 @@ import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.storage.RestoreMark;
 import io.holdfast.store.Identity;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the founders of a cluster that has grown from forming a second one after losing their disks. The configuration
- * of a sole founder names no other node, so the voters notify it of the cluster every second. See
- * docs/internals/membership.md.
+ * Keeps the sole founder of a cluster that has grown from forming a second one. It admits no second voter until it is
+ * configured to join. A restored machine may have the earlier configuration, so the voters also notify it of the
+ * cluster every second. See docs/internals/membership.md.
  */
 public final class FounderGuard {
 
     private static final long TIMEOUT_MILLIS = 1_000;
-    private static final Logger LOG = LoggerFactory.getLogger(FounderGuard.class);
 
     private final ClusterProperties cluster;
     private final PeerDirectory peerDirectory;
     private final PeerClients peerClients;
     private final NodeRegistry nodeRegistry;
     private final Supplier<Identity> identity;
-
     private final ClusterConflicts conflicts;
-    private boolean hasWarned;
 
     FounderGuard(
             NodeSetup setup,
@@ -49,25 +47,32 @@ public final class FounderGuard {
         this.conflicts = conflicts;
     }
 
-    /** A warning if the configured members could form a second cluster while the other voters continue; else null. */
-    public @Nullable String exposure() {
-        int founders = Math.max(1, cluster.members().size());
-        if (peerDirectory.joins()
-                || !cluster.discover().isEmpty()
-                || founders * 2 > nodeRegistry.currentVoters().size()) {
-            return null;
+    /** Describes the risk of a founder that is not configured to join the nodes at these addresses, and the remedy. */
+    public static String hazard(List<String> addresses) {
+        return "this node would found a second cluster after losing its disk; set holdfast.cluster.join="
+                + String.join(",", addresses)
+                + " on it, with only its own entry in holdfast.cluster.members, and restart it."
+                + " See docs/operate/nodes.md#growing-from-one-node";
+    }
+
+    /**
+     * Whether this leader may add a voter; reports the reason if not. Without other voters, nothing can serve beside
+     * a second cluster.
+     */
+    boolean admitsVoter() {
+        if (!cluster.foundsAlone() || nodeRegistry.currentVoters().size() > 1) {
+            return true;
         }
-        return SurveyFindings.OUTGROWN + ", so this node could found a second cluster after a disk loss; set "
-                + conflicts.joinSetting(peerDirectory.contactAddresses());
+        var addresses = peerDirectory.others().stream().map(ClusterNode::address).toList();
+        conflicts.notice(
+                FindingCode.SETTING_INVALID,
+                FindingSubject.node(peerDirectory.self().node()),
+                "no other node gets a vote, because " + hazard(addresses));
+        return false;
     }
 
     /** Called about every second. */
     void tick(LocalGroup coordination) {
-        var exposure = hasWarned || peerDirectory.others().isEmpty() ? null : exposure();
-        if (exposure != null) {
-            hasWarned = true;
-            LOG.warn(exposure);
-        }
         var self = identity.get();
         if (self.founders().size() != 1 || self.removed() || !coordination.isMember()) {
             return;

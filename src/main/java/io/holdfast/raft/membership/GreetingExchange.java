@@ -54,6 +54,7 @@ public final class GreetingExchange {
     private final ClusterConflicts conflicts;
     private final LinkSurvey links;
     private final NameClaims claims;
+    private final ActivityCounters counters;
     private final AddressFile addressFile;
     private final List<String> groupNames;
     private final LinkEvidence evidence = new LinkEvidence();
@@ -80,7 +81,8 @@ public final class GreetingExchange {
             LocalNode local,
             ClusterConflicts conflicts,
             LinkSurvey links,
-            NameClaims claims) {
+            NameClaims claims,
+            ActivityCounters counters) {
         this.clusterName = setup.cluster().name();
         this.peerDirectory = setup.members();
         this.peerClients = peerClients;
@@ -88,6 +90,7 @@ public final class GreetingExchange {
         this.conflicts = conflicts;
         this.links = links;
         this.claims = claims;
+        this.counters = counters;
         this.addressFile = new AddressFile(Objects.requireNonNull(setup.node().dataDir()), peerDirectory);
         this.groupNames = LocalGroups.names(setup.groups().dataGroups());
     }
@@ -322,6 +325,7 @@ public final class GreetingExchange {
             if (rejection == null) {
                 latest.put(theirs.node(), new Received(theirs, nowMillis()));
                 links.heard(theirs.links(), nowMillis());
+                counters.heard(theirs.peer(), theirs.activity());
                 onAccepted.run();
             }
         });
@@ -366,7 +370,8 @@ public final class GreetingExchange {
                 process,
                 isProbe,
                 reports,
-                predecessor);
+                predecessor,
+                counters.announced());
     }
 
     private List<String> ownLeaderless() {

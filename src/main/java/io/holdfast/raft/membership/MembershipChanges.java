@@ -59,6 +59,7 @@ public final class MembershipChanges implements Reconfiguration {
     private final UpgradeAgreement features;
     private final Registrar registrar;
     private final VoterSelection voterSelection;
+    private final FounderGuard founderGuard;
     private final Supplier<LinkMatrix> links;
     private final int voters;
 
@@ -69,6 +70,7 @@ public final class MembershipChanges implements Reconfiguration {
             UpgradeAgreement features,
             Registrar registrar,
             VoterSelection voterSelection,
+            FounderGuard founderGuard,
             Supplier<LinkMatrix> links,
             int voters) {
         this.nodeRegistry = nodeRegistry;
@@ -76,6 +78,7 @@ public final class MembershipChanges implements Reconfiguration {
         this.features = features;
         this.registrar = registrar;
         this.voterSelection = voterSelection;
+        this.founderGuard = founderGuard;
         this.links = links;
         this.voters = voters;
     }
@@ -150,6 +153,7 @@ public final class MembershipChanges implements Reconfiguration {
             return new PeerResponse.Declined("the members of " + group.name() + " are about to change");
         }
         if (!AdmissionRules.hasVacancy(nodeRegistry.view(), led, links.get(), voters)
+                || !founderGuard.admitsVoter()
                 || voterSelection.mustYield(asked.newcomer().node(), System.nanoTime() / 1_000_000)) {
             return new PeerResponse.Admission(Stage.FULL);
         }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param isProbe whether it only asks which process answers, and claims nothing
  * @param links its own report, and those that it relays
  * @param predecessor the active peer of its name when this process began to join with an empty disk; null if none
+ * @param activity its activity counter; 0 if it announces none
  */
 public record GreetingMessage(
         String cluster,
@@ -29,7 +30,8 @@ public record GreetingMessage(
         @Since(FeatureBound.LINK_REPORTS) @Nullable String process,
         @Since(FeatureBound.LINK_REPORTS) boolean isProbe,
         @Since(FeatureBound.LINK_REPORTS) List<LinkReport> links,
-        @Since(FeatureBound.LINK_REPORTS) @Nullable String predecessor) {
+        @Since(FeatureBound.LINK_REPORTS) @Nullable String predecessor,
+        @Since(FeatureBound.SAFE_DEFAULTS) long activity) {
 
     /** Whether the sender reports that it leads the group. */
     public boolean leads(String group) {

@@ -10,7 +10,7 @@ import java.util.List;
  */
 public final class PeerMessages {
 
-    /** Reserves the number of a message that only nodes below feature level 6 send. */
+    /** Reserves the number of a message that only earlier versions send. */
     private record Retired() {}
 
     private static final List<Class<? extends Record>> TYPES = List.of(
@@ -72,13 +72,15 @@ public final class PeerMessages {
             PeerRequest.ClusterNotice.class,
             PeerRequest.AskTime.class,
             PeerResponse.Time.class,
-            PeerRequest.AskLogEnd.class,
-            PeerResponse.LogEnd.class,
+            Retired.class,
+            Retired.class,
             PeerRequest.Greet.class,
             PeerResponse.Greeted.class,
             PeerResponse.NameTaken.class,
             PeerRequest.Heartbeat.class,
-            PeerResponse.Status.class);
+            PeerResponse.Status.class,
+            PeerRequest.AskCounter.class,
+            PeerResponse.Counter.class);
 
     private final Codec codec;
 

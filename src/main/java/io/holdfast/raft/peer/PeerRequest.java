@@ -180,8 +180,8 @@ public sealed interface PeerRequest {
     /** Asks a member of a data group for the group's time. */
     record AskTime(String group) implements PeerRequest {}
 
-    /** Asks where the node's log of a group ends. */
-    record AskLogEnd(String group) implements PeerRequest {}
+    /** Asks which activity counter the node last heard from this peer; requires feature level 11. */
+    record AskCounter(String peer) implements PeerRequest {}
 
     /** Exchanges greetings, also with other clusters. */
     record Greet(GreetingMessage own) implements PeerRequest {}

@@ -57,7 +57,7 @@ public sealed interface PeerResponse {
         REMOVED,
         /** The peer is a member. */
         ADDED,
-        /** The cluster has enough voters: remain a spare node, and retry. */
+        /** The cluster accepts no further voter: remain a spare node, and retry. */
         FULL,
         /** The group is assigned to other nodes, and the peer is not a member: close the group. */
         ELSEWHERE
@@ -231,8 +231,12 @@ public sealed interface PeerResponse {
      */
     record Time(long millis, boolean isMeasured) implements PeerResponse {}
 
-    /** The last entry of a log; index -1 if the node has no replica that could be elected. */
-    record LogEnd(long term, long index) implements PeerResponse {}
+    /**
+     * The activity counter that the responding node last heard from a peer.
+     *
+     * @param value 0 if it has heard none
+     */
+    record Counter(String node, long value) implements PeerResponse {}
 
     record Greeted(GreetingMessage own) implements PeerResponse {}
 

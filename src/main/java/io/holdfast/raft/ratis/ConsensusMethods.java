@@ -18,7 +18,6 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc.RaftServerProtocolServiceImplBase;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
@@ -57,7 +56,6 @@ final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
     }
 
     private RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
-        requireEligible(Duty.VOTE, server, request);
         var group = replicaFor(Duty.VOTE, server, request.getServerRequest());
         var reply = mayChangeVote(group, request)
                 ? gate.incoming(group, () -> server.requestVote(request))
@@ -134,15 +132,6 @@ final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
             throw new IOException("this replica is currently " + machine.trust().level());
         }
         return group;
-    }
-
-    /** Throws unless the local replica may perform the duty, and may give its vote to the candidate, even to itself. */
-    static void requireEligible(Duty duty, RaftServer server, RequestVoteRequestProto request) throws IOException {
-        if (replicaFor(duty, server, request.getServerRequest()).getStateMachine()
-                        instanceof ReplicaStateMachine machine
-                && !machine.trust().mayVoteFor(TermIndex.valueOf(request.getCandidateLastEntry()))) {
-            throw new IOException("another node has a more recent log than the candidate");
-        }
     }
 
     private <Q, A> void answerOnce(CheckedFunction<Q, A, IOException> method, Q request, StreamObserver<A> replies) {

@@ -83,7 +83,6 @@ final class SocketServerRpc implements RaftServerRpc {
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-        ConsensusMethods.requireEligible(Duty.LEAD, server, request);
         var replica = ConsensusMethods.replicaFor(Duty.LEAD, server, request.getServerRequest());
         var candidate = replica.getInfo();
         long nowMillis = System.nanoTime() / 1_000_000;

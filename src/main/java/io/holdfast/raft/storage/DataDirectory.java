@@ -39,6 +39,9 @@ import org.slf4j.LoggerFactory;
 /** The data directory of a node: its identity, the Raft logs and snapshots, and one durable index for each group. */
 public final class DataDirectory {
 
+    /** The name of the file with which an operator accepts a disk that may be an older copy. */
+    public static final String ACCEPTANCE = "accept-disk";
+
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
 
     private static final String DURABLE = "durable-";
@@ -107,6 +110,10 @@ public final class DataDirectory {
     /** The file that keeps an outdated disk out of service across restarts. */
     public Path outdatedFile() {
         return root.resolve(Quarantine.OUTDATED_VERDICT);
+    }
+
+    public Path acceptanceFile() {
+        return root.resolve(ACCEPTANCE);
     }
 
     public Quarantine quarantine() {

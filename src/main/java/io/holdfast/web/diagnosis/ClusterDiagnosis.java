@@ -79,7 +79,8 @@ final class ClusterDiagnosis {
         onsets = new FindingOnsets(thresholds);
         query = queries.register(
                 NodeChannels.Channel.DIAGNOSIS,
-                FeatureBound.DIAGNOSIS,
+                // Every accepted peer answers. Without a leader, restarted nodes have agreed on no level.
+                FeatureBound.FIRST,
                 Contribution.class,
                 json -> contribute(JsonMapper.shared().readValue(json, Query.class)));
     }

@@ -23,7 +23,7 @@ class NodeStateTest {
     @CsvSource({
         "Starting, Empty Outdated Joining Removed Refused",
         "Empty,    Joining Refused",
-        "Outdated, Empty Refused",
+        "Outdated, Empty Joining Refused",
         "Joining,  Spare Member Removed Refused",
         "Spare,    Joining Member Removed Refused",
         "Member,   Removed Refused",
