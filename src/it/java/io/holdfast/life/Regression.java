@@ -11,9 +11,8 @@ enum Regression {
     /** The last action outlasts the 5 s after which a replica that cannot be compared begins to serve. */
     DISPUTED_REPLICA("found:3,idle,kill:n2,alter-log:n3:1,await-refusal:n3,wait:6"),
     /** Only n2 has the last grant. It is killed, so it also forgets what n1 has acknowledged. */
-    FORGOTTEN_GRANT(
-            "found:1,idle,add:n2:auto,add:n3:auto,kill:n1,copy-disk:n1,repair:n1,wait:8,"
-                    + "kill:n3,kill:n2,roll-back:n1,restart:n3,await-refusal:n1"),
+    FORGOTTEN_GRANT("found:1,idle,add:n2:auto,add:n3:auto,kill:n1,copy-disk:n1,repair:n1,wait:8,"
+            + "kill:n3,kill:n2,roll-back:n1,restart:n3,await-refusal:n1"),
     /** A dead edge node must not prevent the rebuild of a diverged replica. */
     BLOCKED_REBUILD("found:3,idle,add:n4:edge,kill:n4,alter-log:n3:0,repair:n3"),
     /** The outage outlasts the keys' refresh interval and the 10 s after which a fetch fails. */

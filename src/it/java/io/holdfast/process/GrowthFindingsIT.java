@@ -104,12 +104,7 @@ class GrowthFindingsIT {
     /** The faults share two restarts of n1. */
     @Test
     @Order(2)
-    @FindingScenario({
-        PLACEMENT_AT_RISK,
-        AUTHENTICATION_OFF,
-        SETTING_INVALID,
-        ELECTION_TIMEOUT_UNSUITABLE
-    })
+    @FindingScenario({PLACEMENT_AT_RISK, AUTHENTICATION_OFF, SETTING_INVALID, ELECTION_TIMEOUT_UNSUITABLE})
     void wrongSettingsAreReportedByAnotherNodeUntilTheyAreCorrected() {
         var n2 = at("n2");
         cluster.stop("n1");

@@ -38,11 +38,10 @@ public final class SurveyFindings {
         var subject = FindingSubject.node(node);
         return errors.stream()
                 .map(error -> new Finding(
-                                FindingCode.SETTING_INVALID,
-                                subject.withAspect(error),
-                                "%s reports a wrong setting: %s%s"
-                                        .formatted(node, error, error.endsWith("?") ? "" : "."),
-                                "Correct the setting, and restart %s.".formatted(node)))
+                        FindingCode.SETTING_INVALID,
+                        subject.withAspect(error),
+                        "%s reports a wrong setting: %s%s".formatted(node, error, error.endsWith("?") ? "" : "."),
+                        "Correct the setting, and restart %s.".formatted(node)))
                 .toList();
     }
 

@@ -26,7 +26,10 @@ record DiskInspection(
 
     Outcome run(Identity identity) {
         var settings = new StartupDecision.Settings(
-                setup.node().role(), setup.members().joins(), setup.cluster().foundsAlone(), setup.groups().dataGroups());
+                setup.node().role(),
+                setup.members().joins(),
+                setup.cluster().foundsAlone(),
+                setup.groups().dataGroups());
         var recorded = new StartupDecision.Disk(identity, conflicts.recordedRefusal());
         var step = StartupDecision.of(settings, recorded, null);
         if (!(step instanceof Step.Inspect)) {

@@ -153,7 +153,8 @@ final class NodeParticipation {
         } catch (UncheckedIOException e) {
             disk.storage().failed(e);
         } catch (RuntimeException e) {
-            local.refuse("the outdated disk cannot be replaced or opened (" + e + "); fix the cause and restart this node");
+            local.refuse(
+                    "the outdated disk cannot be replaced or opened (" + e + "); fix the cause and restart this node");
         }
     }
 

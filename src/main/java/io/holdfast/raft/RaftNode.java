@@ -155,7 +155,8 @@ final class RaftNode {
                     verdicts,
                     membership.features(),
                     membership.leadershipTransfer());
-            var outdatedDisk = new OutdatedDisk(storage.data(), local, setup, peers.clients(), storage.shared(), membership.activityCounters());
+            var outdatedDisk = new OutdatedDisk(
+                    storage.data(), local, setup, peers.clients(), storage.shared(), membership.activityCounters());
             var ticker = new GroupTicker(local::groups, setup.scheduler());
             return new Replicas(groups, gates, memory, disk, verifier, outdatedDisk, ticker, logs);
         }
@@ -208,12 +209,7 @@ final class RaftNode {
                     peers.codec(),
                     verifier::divergences);
             var figures = new LocalNodeFigures(
-                    options.version(),
-                    options.settings(),
-                    replicas.disk(),
-                    views,
-                    features,
-                    membership.conflicts());
+                    options.version(), options.settings(), replicas.disk(), views, features, membership.conflicts());
             var heartbeats = new Heartbeats(
                     local,
                     clients,
@@ -333,9 +329,9 @@ final class RaftNode {
         work.put(PeriodicWork.PROBES, whileServing(health::probe));
         work.put(PeriodicWork.VERIFICATION, whileServing(_ -> verifier.tick()));
         work.put(PeriodicWork.REBUILD, whileServing(_ -> {
- verifier.checkRebuild();
- replicas.outdatedDisk().discardAcceptance();
-}));
+            verifier.checkRebuild();
+            replicas.outdatedDisk().discardAcceptance();
+        }));
         work.put(
                 PeriodicWork.REPLICATION,
                 whileServing(now -> watchdogs.tick(local.groups(), membership.failureDetector()::isAlive, now)));

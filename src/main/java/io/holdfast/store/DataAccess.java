@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 public final class DataAccess {
 
     /** The files that the node itself writes; the root of a volume may have more, such as {@code lost+found}. */
-    private static final Pattern OWN =
-            Pattern.compile("identity\\.json|feature-level|activity-counters|spare|(durable|absent|clock)-.+|raft|audit");
+    private static final Pattern OWN = Pattern.compile(
+            "identity\\.json|feature-level|activity-counters|spare|(durable|absent|clock)-.+|raft|audit");
 
     private DataAccess() {}
 

@@ -285,7 +285,8 @@ final class LocalCluster implements AutoCloseable {
         var added = members.size() == 1 && archive == null
                 ? joined.values().stream().map(LocalCluster::addressIn).toList()
                 : List.<String>of();
-        return start(node, configuredGroups, new ClusterProperties(name, members, added, discover, voters, replaceAfter));
+        return start(
+                node, configuredGroups, new ClusterProperties(name, members, added, discover, voters, replaceAfter));
     }
 
     /** Starts a founder with the configuration from before any node was added. */
@@ -298,7 +299,7 @@ final class LocalCluster implements AutoCloseable {
         if (!joined.containsKey(node)) {
             prepareGrowth(node);
         }
-        return joinAs(node, entryOf(node));
+        return joinAs(node, joined.get(node));
     }
 
     /** Gives these nodes their addresses. A sole founder is restarted, because it must be configured to join them. */

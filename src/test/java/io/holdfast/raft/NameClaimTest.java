@@ -152,7 +152,7 @@ class NameClaimTest {
                     false,
                     List.of(),
                     null,
- 0);
+                    0);
 
             var response =
                     (PeerResponse.Declined) node.clusterMembership().greetings().answer(earlier);
@@ -179,7 +179,7 @@ class NameClaimTest {
                 true,
                 List.of(),
                 null,
- 0);
+                0);
         return ((PeerResponse.Greeted) node.clusterMembership().greetings().answer(probe)).own();
     }
 

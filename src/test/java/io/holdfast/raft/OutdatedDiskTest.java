@@ -232,7 +232,7 @@ class OutdatedDiskTest {
 
             cluster.acceptDisk("n2");
 
-            awaitActivity(cluster, 1);
+            Eventually.until(() -> storedActivity(cluster, "n3") <= storedActivity(cluster, "n2"));
             cluster.stop("n2");
             var back = cluster.start("n2");
             cluster.awaitReady("n2");
@@ -243,7 +243,8 @@ class OutdatedDiskTest {
 
     /** Waits until all running nodes have stored a counter of n2 that is this many steps higher than now. */
     private static void awaitActivity(LocalCluster cluster, int steps) {
-        long target = cluster.raftNode("n2").clusterMembership().activityCounters().of("n2") + steps;
+        long target =
+                cluster.raftNode("n2").clusterMembership().activityCounters().of("n2") + steps;
         Eventually.until(
                 () -> cluster.running().stream().allMatch(node -> storedActivity(cluster, node) >= target),
                 "the counter of n2 does not reach " + target);

@@ -62,7 +62,8 @@ class ProposalGateTest {
             return new Pass() {
                 @Override
                 public boolean isValidIn(long term) {
-                    boolean isVoid = validChecks.getAndDecrement() <= 0 && voided.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
+                    boolean isVoid = validChecks.getAndDecrement() <= 0
+                            && voided.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
                     return !isVoid && terms.contains(term);
                 }
 

@@ -44,7 +44,11 @@ class StartupDecisionTest {
                 argumentSet("empty disk of an edge node", EDGE_NODE, EMPTY, null, new Step.Bootstrap()),
                 argumentSet("removed", VOTER, REMOVED, null, new Step.StayRemoved()),
                 argumentSet(
-                        "removed, other groups", new Settings(AUTO, false, false, 1), REMOVED, null, new Step.StayRemoved()),
+                        "removed, other groups",
+                        new Settings(AUTO, false, false, 1),
+                        REMOVED,
+                        null,
+                        new Step.StayRemoved()),
                 argumentSet("used disk", VOTER, FOUNDER, null, new Step.Inspect()),
                 argumentSet("founder", VOTER, FOUNDER, ALL_REPLICAS, recover),
                 argumentSet("founder before its first entry", VOTER, FOUNDER, DATA_REPLICAS, recover),
@@ -71,7 +75,12 @@ class StartupDecisionTest {
         return Stream.of(
                 argumentSet("edge without join", new Settings(EDGE, false, false, 3), EMPTY, null, "cluster.join"),
                 argumentSet("earlier conflict", VOTER, YIELDED, null, "second cluster"),
-                argumentSet("other groups", new Settings(AUTO, false, false, 1), FOUNDER, null, "set holdfast.data-groups=3"),
+                argumentSet(
+                        "other groups",
+                        new Settings(AUTO, false, false, 1),
+                        FOUNDER,
+                        null,
+                        "set holdfast.data-groups=3"),
                 argumentSet("objection", VOTER, FOUNDER, found("name taken", null, null), "name taken"),
                 argumentSet("objection keeps the data", VOTER, FOUNDER, found("name taken", "hash", "7"), "name taken"),
                 argumentSet("grown without join", ALONE, FOUNDER, ALL_REPLICAS, "cluster.join=n2:7080,n3:7080 "),

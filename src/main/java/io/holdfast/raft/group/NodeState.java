@@ -64,7 +64,8 @@ public sealed interface NodeState {
             case Starting _ -> false;
             case Empty _ -> this instanceof Starting || this instanceof Outdated;
             case Outdated _ -> this instanceof Starting;
-            case Joining _ -> this instanceof Starting || this instanceof Outdated || this instanceof Empty || this instanceof Spare;
+            case Joining _ ->
+                this instanceof Starting || this instanceof Outdated || this instanceof Empty || this instanceof Spare;
             case Spare _ -> this instanceof Joining;
             case Member _ -> seeksVote;
             case Removed _ -> this instanceof Starting || this instanceof Member || seeksVote;

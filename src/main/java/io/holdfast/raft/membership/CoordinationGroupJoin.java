@@ -126,7 +126,7 @@ public final class CoordinationGroupJoin {
         if (answer instanceof PeerResponse.Admission full && full.stage() == PeerResponse.Stage.FULL) {
             onVacancy.accept(false);
             logReason("the cluster accepts no further voter; this node is a spare, unless its role is data."
- + " If that is unexpected, run holdfast doctor");
+                    + " If that is unexpected, run holdfast doctor");
             pause(SPARE_RETRY_MILLIS);
             return false;
         }

@@ -34,18 +34,20 @@ final class CounterSurvey {
                 peerDirectory.allAddresses().stream().map(this::ask).toArray(CompletableFuture<?>[]::new));
     }
 
-    private CompletableFuture<?> ask(String address) {
-        return peerClients.ask(address, request, TIMEOUT_MILLIS).handle((response, failure) -> {
-            // This node may be listed under a second address.
-            if (response instanceof PeerResponse.Counter(var node, long value)
-                    && !node.equals(peerDirectory.self().node())) {
-                heard.put(node, value);
-            } else if (failure != null && PeerClients.isUnknownRequest(failure)) {
-                // No counter advances while a node below feature level 11 is a member.
-                heard.put(address, own);
-            }
-            return null;
-        });
+    private CompletableFuture<Boolean> ask(String address) {
+        return peerClients
+                .ask(address, request, TIMEOUT_MILLIS)
+                .whenComplete((response, failure) -> {
+                    // This node may be listed under a second address.
+                    if (response instanceof PeerResponse.Counter(var node, long value)
+                            && !node.equals(peerDirectory.self().node())) {
+                        heard.put(node, value);
+                    } else if (failure != null && PeerClients.isUnknownRequest(failure)) {
+                        // No counter advances while a node below feature level 11 is a member.
+                        heard.put(address, own);
+                    }
+                })
+                .handle((_, failure) -> failure == null);
     }
 
     boolean hasResponse() {

@@ -63,7 +63,8 @@ public final class FounderGuard {
         if (!cluster.foundsAlone() || nodeRegistry.currentVoters().size() > 1) {
             return true;
         }
-        var addresses = peerDirectory.others().stream().map(ClusterNode::address).toList();
+        var addresses =
+                peerDirectory.others().stream().map(ClusterNode::address).toList();
         conflicts.notice(
                 FindingCode.SETTING_INVALID,
                 FindingSubject.node(peerDirectory.self().node()),

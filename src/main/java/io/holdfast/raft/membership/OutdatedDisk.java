@@ -128,7 +128,7 @@ public final class OutdatedDisk {
             throw unusable(e);
         }
         abstain(new Abstention(
- FindingCode.NODE_NOT_MEMBER,
+                FindingCode.NODE_NOT_MEMBER,
                 "this disk is outdated: " + evidence,
                 "Start all other nodes. It rejoins with an empty disk once they serve without it. If they cannot, accept"
                         + " this disk and the loss of later writes: " + ACCEPTANCE + '.'));
@@ -171,7 +171,9 @@ public final class OutdatedDisk {
         } catch (IOException e) {
             throw unusable(e);
         }
-        LOG.warn("an operator has accepted this disk; node={} votes", setup.node().id());
+        LOG.warn(
+                "an operator has accepted this disk; node={} votes",
+                setup.node().id());
         isAccepted = true;
         checks = null;
         release();
@@ -270,7 +272,9 @@ public final class OutdatedDisk {
             case DiskVerdict.Outdated outdated -> awaitReplacement(describe(outdated));
             case DiskVerdict.Confirmed _ -> {
                 if (local.abstention() != null) {
-                    LOG.info("this disk is confirmed; node={} votes", setup.node().id());
+                    LOG.info(
+                            "this disk is confirmed; node={} votes",
+                            setup.node().id());
                 }
                 release();
             }
@@ -286,7 +290,7 @@ public final class OutdatedDisk {
 
     private static Abstention unconfirmed(String awaited) {
         return new Abstention(
- FindingCode.DISK_UNCONFIRMED,
+                FindingCode.DISK_UNCONFIRMED,
                 "this disk could be an older copy, and only " + awaited + " can tell",
                 "Start " + awaited + ". If that is impossible, and this disk was not restored from a copy, accept it: "
                         + ACCEPTANCE + '.');

@@ -166,10 +166,12 @@ public final class RatisServer implements AutoCloseable {
      * refuses all entries until the next election, so this server then steps down.
      */
     public void transfer(RaftGroupId group, RaftPeerId to, long timeoutMillis) {
-        var reply = call(() -> server.transferLeadership(
-                new TransferLeadershipRequest(self, server.getId(), group, calls.incrementAndGet(), to, timeoutMillis)));
+        var reply = call(() -> server.transferLeadership(new TransferLeadershipRequest(
+                self, server.getId(), group, calls.incrementAndGet(), to, timeoutMillis)));
         if (reply.getException() instanceof TransferLeadershipException failure
-                && IMMEDIATE_FAILURE.matcher(String.valueOf(failure.getMessage())).find()) {
+                && IMMEDIATE_FAILURE
+                        .matcher(String.valueOf(failure.getMessage()))
+                        .find()) {
             stepDown(group, timeoutMillis);
         }
         require(reply);

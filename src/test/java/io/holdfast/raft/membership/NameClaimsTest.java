@@ -41,6 +41,17 @@ class NameClaimsTest {
 
     private static GreetingMessage greeting(String address) {
         return new GreetingMessage(
-                "test", "id", "", "n2", address, List.of(), List.of(), "process at " + address, false, List.of(), null, 0);
+                "test",
+                "id",
+                "",
+                "n2",
+                address,
+                List.of(),
+                List.of(),
+                "process at " + address,
+                false,
+                List.of(),
+                null,
+                0);
     }
 }
