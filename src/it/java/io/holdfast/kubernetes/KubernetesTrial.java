@@ -3,8 +3,10 @@ package io.holdfast.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.testing.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -96,11 +98,12 @@ class KubernetesTrial extends ProcedureSteps {
         assertThat(shell.run(INSTALL_OPEN + "--set founders=1,replicas=3")).contains("second cluster");
         awaitRollout();
         var client = new ClientPod(shell);
+        assertThat(shell.run(UPGRADE)).doesNotContain("second cluster");
+        awaitRollout();
+        Eventually.until(() -> nodes(client, "standing").equals(List.of("VOTER", "VOTER", "VOTER")));
         shell.run(Procedure.REPLACE_VOLUME.text().replace("holdfast-1", "holdfast-0"));
         client.assertDataIsIntact();
 
-        assertThat(shell.run(UPGRADE)).doesNotContain("second cluster");
-        awaitRollout();
         shell.run("kubectl scale -n holdfast statefulset/holdfast --replicas=0\n" + AWAIT_STOP);
         shell.run("""
                 kubectl delete -n holdfast pvc data-holdfast-0

@@ -132,6 +132,11 @@ public interface CoordinationGroup {
         return false;
     }
 
+    /** Why this node does not vote with its disk, and the remedy; null if nothing is to be done about its disk. */
+    default @Nullable String abstention() {
+        return null;
+    }
+
     /** Why this node is unready because of blocked links to leaders, or an impairment; null if it is not. */
     default @Nullable String isolation() {
         return null;

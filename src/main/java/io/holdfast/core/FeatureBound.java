@@ -56,9 +56,6 @@ public interface FeatureBound {
     /** The level whose greetings identify their process and report links. Peers below it are refused. */
     int LINK_REPORTS = 8;
 
-    /** The level whose nodes contribute their findings to the diagnosis. */
-    int DIAGNOSIS = 8;
-
     /** The level whose nodes probe each other, and report the results in their greetings. */
     int SERVICE_REPORTS = 9;
 

@@ -184,6 +184,12 @@ record RatisCoordinationGroup(
     }
 
     @Override
+    public @Nullable String abstention() {
+        var abstention = local.abstention();
+        return abstention == null ? null : abstention.describe(node());
+    }
+
+    @Override
     public boolean isSpare() {
         return local.isSpare();
     }

@@ -352,6 +352,9 @@ class ClusterRestoreTest {
                     .contains("holdfast.restore has no effect with holdfast.cluster.join");
 
             restored.start("n1");
+            Eventually.until(() -> restored.node("n2").isSpare());
+            restored.stop("n1");
+            restored.restoring(null).start("n1");
             restored.running().forEach(restored::awaitReady);
             assertFilled(restored);
         }

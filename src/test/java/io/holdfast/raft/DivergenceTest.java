@@ -61,7 +61,7 @@ class DivergenceTest {
 
     private void start(int nodes, Duration interval, DivergenceAction action) throws IOException {
         cluster = new LocalCluster(root, nodes, List.of(STORE, NodePrimitive.NODES))
-                .verifying(interval, action, false)
+                .verifying(interval, action)
                 .startAll();
         fill();
         awaitAll(ReplicaVerdict.MATCHING);

@@ -57,6 +57,7 @@ class PostponedSnapshotTest {
     @Test
     void postponementEndsWhenANewMemberHasCaughtUp() throws IOException {
         try (var cluster = LocalCluster.open(root, 1, 1).startAll()) {
+            cluster.prepareGrowth("n2");
             var founder = cluster.awaitLeader(0);
             var writes = new CountedWrites(cluster);
             writes.write(founder, 0);
