@@ -1,6 +1,7 @@
 package io.holdfast.memory;
 
 import static io.holdfast.memory.SmallNode.OVERLOADED;
+import static io.holdfast.memory.SmallNode.UNAVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Lane;
@@ -20,9 +21,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class RemoteDataMemoryIT {
 
     private static final int READERS = 300;
-
-    /** A read that has waited for too long behind the others is answered as unavailable. */
-    private static final int UNAVAILABLE = 503;
 
     @RegisterExtension
     static final FailureArtifacts ARTIFACTS = new FailureArtifacts();

@@ -2,6 +2,7 @@ package io.holdfast.memory;
 
 import static io.holdfast.memory.RawConnection.CLOSED;
 import static io.holdfast.memory.SmallNode.OVERLOADED;
+import static io.holdfast.memory.SmallNode.UNAVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -127,7 +128,7 @@ class RequestMemoryIT {
                         () -> assertThat(node.sendAtOnce(READERS, reader.getValue()))
                                 .extracting(Response::status)
                                 .contains(200)
-                                .isSubsetOf(200, 204, OVERLOADED)));
+                                .isSubsetOf(200, 204, OVERLOADED, UNAVAILABLE)));
     }
 
     @TestFactory

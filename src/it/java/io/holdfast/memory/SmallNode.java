@@ -21,6 +21,10 @@ import java.util.stream.IntStream;
 record SmallNode(ProcessCluster cluster, String name) {
 
     static final int OVERLOADED = 429;
+
+    /** The status of a read that has waited for the processor for longer than its timeout. */
+    static final int UNAVAILABLE = 503;
+
     static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     /** A node that stops reading some requests until others are answered must not block the test. */

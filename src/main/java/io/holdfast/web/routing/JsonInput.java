@@ -207,10 +207,10 @@ public final class JsonInput {
             }
             boolean isText = token == JsonToken.PROPERTY_NAME || token == JsonToken.VALUE_STRING;
             if (isText && !isWhole(parser.getString())) {
-                throw ProblemException.badRequest(
-                        JsonErrorText.field(parent.append(parser.streamReadContext().pathAsPointer()))
-                                + " has half a surrogate pair, which is not a valid character: "
-                                + "write both halves, such as \\ud83d\\ude00, or the character itself");
+                throw ProblemException.badRequest(JsonErrorText.field(
+                                parent.append(parser.streamReadContext().pathAsPointer()))
+                        + " has half a surrogate pair, which is not a valid character: "
+                        + "write both halves, such as \\ud83d\\ude00, or the character itself");
             }
         }
     }

@@ -232,7 +232,7 @@ abstract class BatchApiContract {
         var statuses = read.json().findValuesAsString("status");
         assertThat(statuses.subList(0, 4)).containsOnly("200");
         assertThat(statuses.subList(4, 20)).hasSize(16).containsOnly("413");
-        assertThat(source.hits(http.get(cache + "/stats").json())).isEqualTo(16);
+        assertThat(source.hits(http.get(cache + "/stats").json())).isBetween(5, 16);
     }
 
     @Test

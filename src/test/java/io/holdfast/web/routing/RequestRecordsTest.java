@@ -1,6 +1,5 @@
 package io.holdfast.web.routing;
 
-import io.holdfast.web.RequestMemory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.ProblemException;
+import io.holdfast.web.RequestMemory;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -72,7 +72,10 @@ class RequestRecordsTest {
     }
 
     private Object read(Member member, String value) throws ReflectiveOperationException {
-        var read = input.read(member.json(value).getBytes(java.nio.charset.StandardCharsets.UTF_8), member.request(), RequestMemory.UNLIMITED);
+        var read = input.read(
+                member.json(value).getBytes(java.nio.charset.StandardCharsets.UTF_8),
+                member.request(),
+                RequestMemory.UNLIMITED);
         var accessor = member.component().getAccessor();
         accessor.setAccessible(true);
         return accessor.invoke(read);
