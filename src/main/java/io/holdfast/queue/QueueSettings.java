@@ -184,6 +184,10 @@ public record QueueSettings(
         return subscription == null ? null : subscription.topic();
     }
 
+    public boolean skipsWhenFull() {
+        return subscription != null && subscription.skips();
+    }
+
     public boolean hasOrderedGroups() {
         return groupConcurrency == 0;
     }

@@ -25,6 +25,8 @@ public record ProblemType(String code, int status, String title) {
             new ProblemType("guard-failed", 412, "The fencing token is not the current one");
     public static final ProblemType VERSION_DIFFERS =
             new ProblemType("version-differs", 412, "The version does not match");
+    public static final ProblemType SETTING_CONFLICT =
+            new ProblemType("setting-conflict", 409, "An existing setting conflicts with the declared one");
     public static final ProblemType BODY_TOO_LARGE = new ProblemType("body-too-large", 413, "The body is too large");
     public static final ProblemType UNSUPPORTED_MEDIA_TYPE =
             new ProblemType("unsupported-media-type", 415, "The content type is not supported");

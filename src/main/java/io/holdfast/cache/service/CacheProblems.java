@@ -229,6 +229,12 @@ public final class CacheProblems {
         return problem.with("version", version == 0 ? null : Long.toString(version));
     }
 
+    /** The problem of declaring an evicting cache as one without eviction. */
+    public static Problem evicts(CacheName cache) {
+        return Problem.of(
+                EVICTION_FIXED, cache + " exists and evicts entries; that cannot change, so use another cache");
+    }
+
     public static Problem refused(CacheName cache, CacheCatalogResult.Reason reason) {
         return switch (reason) {
             case NO_CACHE -> unknown(cache);

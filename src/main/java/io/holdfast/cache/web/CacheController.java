@@ -23,6 +23,7 @@ import io.holdfast.web.JsonMergePatch;
 import io.holdfast.web.ListQuery;
 import io.holdfast.web.Page;
 import io.holdfast.web.Precondition;
+import io.holdfast.web.Preferences;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.ResourcePath;
 import io.holdfast.web.Results;
@@ -33,6 +34,7 @@ import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
@@ -88,7 +90,8 @@ class CacheController {
             `If-Match` and an ETag, it only changes the cache if it still has that version. `pendingGroups` lists \
             data groups that could not be reached and get the settings later. If `backing` is `redis`, changes are \
             written back to Redis, and missing entries are looked up there; a cluster without Redis answers 422 \
-            `no-backing-store`.""")
+            `no-backing-store`. With `If-None-Match: *` and `Prefer: declare`, an existing cache keeps its settings; \
+            the request is refused if the cache could lose entries that the declared one would not.""")
     ResponseEntity<CacheView> define(
             @Parameter(description = "Any text of 1 to 255 bytes, percent-encoded", example = "users") @PathVariable
                     String cache,
@@ -101,6 +104,7 @@ class CacheController {
                     @Nullable
                     String ifNoneMatch,
             @RequestBody DefineCacheRequest body,
+            HttpServletRequest request,
             CoordinationMutation mutation) {
         var name = name(cache);
         mutation.addToFingerprint(ifMatch + "/" + ifNoneMatch);
@@ -108,6 +112,12 @@ class CacheController {
         return switch (mutation.submit(command, CacheCatalogResult.class)) {
             case Defined defined ->
                 defined(new CacheDefinition(name, command.settings(), defined.birth(), defined.version()), defined);
+            case Refused(var reason)
+            when reason == CacheCatalogResult.Reason.VERSION_DIFFERS && Preferences.declares(request) -> {
+                var existing = cacheRouter.current(name);
+                body.requireFulfilledBy(existing);
+                yield shown(existing);
+            }
             case Refused(var reason) -> throw mutation.refuse(CacheProblems.refused(name, reason));
             case Deleted deleted -> throw Results.unexpected(deleted);
         };
@@ -209,8 +219,11 @@ class CacheController {
     @Operation(operationId = "getCache", summary = "Get the settings of a cache", description = """
             Linearizable on every node. For its size and counters, see `stats`.""")
     ResponseEntity<CacheView> get(@PathVariable String cache) {
-        var found = cacheRouter.current(name(cache));
-        return ResponseEntity.ok().eTag(WriteOptions.etag(found.version())).body(CacheView.of(found, null));
+        return shown(cacheRouter.current(name(cache)));
+    }
+
+    private static ResponseEntity<CacheView> shown(CacheDefinition cache) {
+        return ResponseEntity.ok().eTag(WriteOptions.etag(cache.version())).body(CacheView.of(cache, null));
     }
 
     @GetMapping

@@ -2,7 +2,14 @@ package io.holdfast.cache.web;
 
 import io.holdfast.cache.CacheSettings;
 import io.holdfast.cache.Freshness;
+import io.holdfast.cache.catalog.CacheCatalogResult;
+import io.holdfast.cache.catalog.CacheDefinition;
+import io.holdfast.cache.service.CacheProblems;
+import io.holdfast.core.Bounds;
 import io.holdfast.web.Durations;
+import io.holdfast.web.Problem;
+import io.holdfast.web.ProblemException;
+import io.holdfast.web.ProblemType;
 import io.holdfast.web.RequestInput;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -77,5 +84,30 @@ record DefineCacheRequest(
                 Boolean.TRUE.equals(clientCopies),
                 RequestInput.choice("eviction", eviction, other.eviction()),
                 RequestInput.choice("copies", copies, other.copies())));
+    }
+
+    /**
+     * Checks an existing cache against the settings that this request names. Sizes and lifetimes do not conflict, unless
+     * entries must be kept for ever.
+     *
+     * @throws ProblemException if the cache could lose entries that the declared one would not
+     */
+    void requireFulfilledBy(CacheDefinition cache) {
+        var wanted = parse();
+        var actual = cache.settings();
+        if (backing != null && wanted.backing() != actual.backing()) {
+            throw new ProblemException(CacheProblems.refused(cache.cache(), CacheCatalogResult.Reason.BACKING_FIXED));
+        }
+        if (!wanted.evicts() && actual.evicts()) {
+            throw new ProblemException(CacheProblems.evicts(cache.cache()));
+        }
+        long lifetime = actual.windows().freshMillis();
+        if (!wanted.evicts() && ttl != null && wanted.windows().freshMillis() == 0 && lifetime > 0) {
+            throw new ProblemException(Problem.of(
+                    ProblemType.SETTING_CONFLICT,
+                    cache.cache() + " exists with \"ttl\" " + Bounds.duration(lifetime)
+                            + ", so it would lose entries; change that with update or holdfast cache set,"
+                            + " or omit the setting"));
+        }
     }
 }

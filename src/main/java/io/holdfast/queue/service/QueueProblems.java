@@ -157,6 +157,12 @@ public final class QueueProblems {
         };
     }
 
+    /** The problem of a declaration that the existing queue can never fulfil. */
+    public static Problem fixedDifferently(QueueName queue, String difference) {
+        return Problem.of(
+                SETTING_FIXED, queue + " exists and " + difference + "; that cannot change, so use another queue");
+    }
+
     private static Problem fixed(QueueName queue, String what) {
         return Problem.of(
                 SETTING_FIXED,

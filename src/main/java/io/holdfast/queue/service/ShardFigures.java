@@ -44,6 +44,23 @@ public final class ShardFigures {
         }
     }
 
+    /**
+     * Returns how many publications a temporary subscription has missed, according to this node's replica if it has one.
+     * Returns 0 for other queues, and if the shard is unavailable.
+     */
+    public static long skippedPublications(ShardRouter router, QueueDefinition queue) {
+        if (queue.settings().session() == null || !queue.settings().skipsWhenFull()) {
+            return 0;
+        }
+        var query = new OfShard(ShardRouter.of(queue).getFirst());
+        try {
+            var local = router.groupOf(queue, query.shard()).askLocal(query);
+            return (local == null ? router.ask(queue, query) : local).counts().skipped();
+        } catch (ClusterException _) {
+            return 0;
+        }
+    }
+
     public ShardView view() {
         return view;
     }

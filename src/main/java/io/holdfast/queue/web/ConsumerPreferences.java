@@ -1,9 +1,7 @@
 package io.holdfast.queue.web;
 
+import io.holdfast.web.Preferences;
 import io.holdfast.web.routing.DataGroupMutation;
-import java.util.Arrays;
-import java.util.Collections;
-import java.util.Locale;
 
 /**
  * The {@code Prefer} header of a receive or a settlement (RFC 7240). Unlike options, preferences may differ between the attempts of a
@@ -18,10 +16,7 @@ import java.util.Locale;
 record ConsumerPreferences(boolean base64, boolean requeue, boolean retry, boolean prefetch, boolean start) {
 
     static ConsumerPreferences of(DataGroupMutation mutation) {
-        var names = Collections.list(mutation.request().getHeaders("Prefer")).stream()
-                .flatMap(header -> Arrays.stream(header.split(",")))
-                .map(name -> name.strip().toLowerCase(Locale.ROOT))
-                .toList();
+        var names = Preferences.of(mutation.request());
         return new ConsumerPreferences(
                 names.contains("base64"),
                 names.contains("requeue"),

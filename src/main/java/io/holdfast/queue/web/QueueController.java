@@ -16,6 +16,7 @@ import io.holdfast.web.Api;
 import io.holdfast.web.CatalogQuotas;
 import io.holdfast.web.JsonMergePatch;
 import io.holdfast.web.Precondition;
+import io.holdfast.web.Preferences;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.ResourcePath;
 import io.holdfast.web.Results;
@@ -26,6 +27,7 @@ import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
@@ -50,6 +52,8 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "Queues")
 class QueueController {
 
+    private static final Refused VERSION_DIFFERS = new Refused(QueueCatalogResult.Reason.VERSION_DIFFERS);
+
     private final ShardRouter shardRouter;
     private final QueueDefinitionKind definitions;
     private final SettingsPatches patches;
@@ -66,7 +70,9 @@ class QueueController {
             is left out, and cannot change. With `If-None-Match: *` the request only creates; with `If-Match` and \
             the ETag of an earlier response it only updates that version. All shards get the settings before the \
             response, except those in `pendingShards`, which could not be reached: they get them later, and a new \
-            shard accepts no messages until then.""")
+            shard accepts no messages until then. With `If-None-Match: *` and `Prefer: declare`, an existing queue \
+            gets the patterns that it lacks and keeps its other settings; the request is refused if the queue could \
+            lose or reorder messages that the declared one would not.""")
     ResponseEntity<QueueView> define(
             @Parameter(description = "Any text of 1 to 255 bytes, percent-encoded", example = "jobs") @PathVariable
                     String queue,
@@ -79,6 +85,7 @@ class QueueController {
                     @Nullable
                     String ifNoneMatch,
             @RequestBody DefineQueueRequest body,
+            HttpServletRequest request,
             CoordinationMutation mutation) {
         var name = name(queue);
         mutation.addToFingerprint(ifMatch + "/" + ifNoneMatch);
@@ -88,9 +95,34 @@ class QueueController {
         return switch (mutation.submit(command, QueueCatalogResult.class)) {
             case Defined defined ->
                 defined(new QueueDefinition(name, settings, defined.birth(), defined.version(), null), defined);
+            case Refused refused
+            when refused.equals(VERSION_DIFFERS) && Preferences.declares(request) ->
+                declare(name, new DeclaredQueue(body, settings), mutation);
             case Refused(var reason) -> throw mutation.refuse(QueueProblems.refused(name, reason));
             case Deleted deleted -> throw Results.unexpected(deleted);
         };
+    }
+
+    /** Applies a declaration to a queue that exists. */
+    private ResponseEntity<QueueView> declare(
+            QueueName name, DeclaredQueue declaration, CoordinationMutation mutation) {
+        var queue = shardRouter.current(name);
+        if (declaration.extendedPatterns(queue) != null) {
+            return changed(
+                    name,
+                    mutation.compareAndSet(
+                            () -> addingPatterns(name, declaration), QueueCatalogResult.class, VERSION_DIFFERS),
+                    mutation);
+        }
+        // Another request may have added the patterns, and not have configured the shard yet.
+        var pending = declaration.named().topic() == null ? null : shardRouter.configure(queue);
+        return ResponseEntity.ok().eTag(etag(queue)).body(QueueView.of(queue, pending));
+    }
+
+    private Command addingPatterns(QueueName name, DeclaredQueue declaration) {
+        var current = shardRouter.current(name);
+        var patterns = declaration.extendedPatterns(current);
+        return patching(current, patterns == null ? Map.of() : Map.of("match", patterns), current.version());
     }
 
     @PatchMapping(
@@ -118,12 +150,20 @@ class QueueController {
         var result = mutation.compareAndSet(
                 () -> {
                     var current = shardRouter.current(name);
-                    var patched = patches.apply(definitions, QueueDefinitionKind.request(current.settings()), body);
-                    long ifVersion = isConditional ? required : current.version();
-                    return definitions.command(name, definitions.parse(patched, current), ifVersion);
+                    return patching(current, body, isConditional ? required : current.version());
                 },
                 QueueCatalogResult.class,
-                isConditional ? null : new Refused(QueueCatalogResult.Reason.VERSION_DIFFERS));
+                isConditional ? null : VERSION_DIFFERS);
+        return changed(name, result, mutation);
+    }
+
+    private Command patching(QueueDefinition current, Map<String, Object> patch, long ifVersion) {
+        var patched = patches.apply(definitions, QueueDefinitionKind.request(current.settings()), patch);
+        return definitions.command(current.queue(), definitions.parse(patched, current), ifVersion);
+    }
+
+    private ResponseEntity<QueueView> changed(
+            QueueName name, QueueCatalogResult result, CoordinationMutation mutation) {
         return switch (result) {
             // The result may be a replay, so only the catalog knows which settings belong to a version.
             case Defined defined -> defined(shardRouter.current(name), defined);

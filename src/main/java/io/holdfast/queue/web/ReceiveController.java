@@ -1,7 +1,9 @@
 package io.holdfast.queue.web;
 
+import io.holdfast.queue.catalog.QueueDefinition;
 import io.holdfast.queue.service.MessageReceiver;
 import io.holdfast.queue.service.MessageSettler;
+import io.holdfast.queue.service.ShardFigures;
 import io.holdfast.queue.service.ShardRouter;
 import io.holdfast.queue.web.MessageResponses.ReceivedPageView;
 import io.holdfast.queue.web.MessageResponses.SettledView;
@@ -31,6 +33,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping(Api.V1 + "/queues/{queue}")
 @Tag(name = "Queues")
 class ReceiveController {
+
+    /** Response header: how many publications the subscription has missed. */
+    private static final String SKIPPED = "Holdfast-Skipped";
 
     private final ShardRouter shardRouter;
     private final MessageReceiver messageReceiver;
@@ -94,7 +99,9 @@ class ReceiveController {
             throw ProblemException.badRequest(
                     "with \"raw\" the response is the body of one message: leave \"max\" out, or send 1");
         }
-        var receivedMessages = messageReceiver.receive(shardRouter.queue(queue), receiveOptions, mutation);
+        var found = shardRouter.queue(queue);
+        var receivedMessages = messageReceiver.receive(found, receiveOptions, mutation);
+        announceSkips(found, mutation);
         if (receivedMessages.isEmpty()) {
             return ResponseEntity.noContent().build();
         }
@@ -107,6 +114,13 @@ class ReceiveController {
                     new ReceivedPageView(receiveReply.views(receivedMessages, mutation)), receivedMessages, mutation);
         }
         return null;
+    }
+
+    private void announceSkips(QueueDefinition queue, DataGroupMutation mutation) {
+        long skipped = ShardFigures.skippedPublications(shardRouter, queue);
+        if (skipped > 0) {
+            mutation.response().setHeader(SKIPPED, Long.toString(skipped));
+        }
     }
 
     private static boolean wantsLines(DataGroupMutation mutation) {
@@ -136,6 +150,7 @@ class ReceiveController {
                 .filter(Objects::nonNull)
                 .toList();
         var settled = messageSettler.settle(found, decisions, preferences.start(), receiveOptions, mutation);
+        announceSkips(found, mutation);
         var messages = receiveOptions == null ? null : receiveReply.views(settled.grants(), mutation);
         receiveReply.json(SettledView.of(named, settled, messages), settled.grants(), mutation);
         return null;
