@@ -6,6 +6,7 @@ import functools
 import gc
 import itertools
 import json
+import math
 import os
 import queue
 import sys
@@ -20,6 +21,13 @@ import holdfast_client as hf
 Json = dict[str, Any]
 BLOCKING = sys.argv[1] == "blocking"
 OPTIONS = json.loads(sys.argv[2])
+NATIVE = {
+    "nan": {"a": [math.nan]},
+    "opaque": {"a": [{1}]},
+    "converted": {"a": [{1: 1}]},
+    "surrogate": "a\ud800",
+    "deferred": Future[None](),
+}
 
 client: Any = (hf.Holdfast if BLOCKING else hf.AsyncHoldfast)(
     session_name=OPTIONS["sessionName"],
@@ -84,7 +92,7 @@ async def task(event: str, cancelled: threading.Event | None = None, **fields: o
 
 def body(c: Json) -> object:
     if "native" in c:
-        return {"nan": {"a": [float("nan")]}, "opaque": {"a": [{1}]}, "surrogate": "a\ud800"}[c["native"]]
+        return NATIVE[c["native"]]
     if "size" in c:
         return "x" * int(c["size"])
     if "type" in c:
@@ -97,9 +105,9 @@ def shown(content: hf.Content) -> Json:
     return fields if isinstance(content.value, bytes) else fields | {"value": content.value}
 
 
-async def handle(message: hf.Message) -> None:
+async def handle(message: hf.Message) -> object:
     fields = {"attempt": message.attempt, "fence": str(message.fence), "attributes": message.attributes}
-    await task("message", message.cancelled, messageId=message.id, **fields, **shown(message))
+    return await task("message", message.cancelled, messageId=message.id, **fields, **shown(message))
 
 
 async def start_jobs(c: Json) -> None:
@@ -209,6 +217,8 @@ async def acquire(c: Json, method: Any) -> Json:
 
 async def perform(c: Json) -> Json:
     name, key = c["name"], c.get("key")
+    if c.get("ttl") == "never":
+        c["ttl"] = math.inf
     target: Any = handles.get(c.get("of", ""))
     version = int(c["ifVersion"]) if "ifVersion" in c else None
     match c["call"]:
@@ -231,15 +241,18 @@ async def perform(c: Json) -> Json:
         case "watch":
             await watch(c)
         case "create":
-            return {"created": await call(getattr(client, c["kind"])(name).create, ttl=c["ttl"])}
+            settings = c.get("settings", pick(c, "ttl"))
+            return {"created": await call(getattr(client, c["kind"])(name).create, **settings)}
         case "send":
-            await call(client.queue(name).send, body(c), **pick(c, "group", "attributes", "guard"))
+            await call(client.queue(name).send, body(c), **pick(c, "group", "attributes", "ttl", "guard"))
         case "sendAll":
             message = hf.Outgoing(body(c), **pick(c, "group", "attributes"))
             return {"count": len(await call(client.queue(name).send_all, [message] * c["count"]))}
         case "peek":
             status = await call(client.queue(name).peek, c["messageId"])
             return vars(status) if status else {}
+        case "purgeQueue":
+            return {"count": await call(client.queue(name).purge, older_than=c.get("olderThan"))}
         case "burst":
             each = c | {"call": c["each"]}
             return {"count": len(await asyncio.gather(*(perform(each) for _ in range(c["count"]))))}
@@ -269,7 +282,7 @@ async def perform(c: Json) -> Json:
             entry = await call(client.cache(name).get, key)
             return shown(entry) | {"version": str(entry.version)} if entry else {}
         case "set":
-            options = pick(c, "tags") | {"if_absent": "ifAbsent" in c, "if_version": version}
+            options = pick(c, "ttl", "tags") | {"if_absent": "ifAbsent" in c, "if_version": version}
             return {"done": await call(client.cache(name).set, key, body(c), **options)}
         case "delete":
             return {"done": await call(client.cache(name).delete, key, if_version=version)}

@@ -83,7 +83,7 @@ def test_invalid_option_is_named_without_secrets(options: dict[str, Any], messag
         (lambda client: client.queue("a").worker(print, concurrency=0), "positive"),
         (lambda client: client.queue("a").worker(print, handler_timeout=0), "positive"),
         (lambda client: client.queue("a").consume(print, shutdown_timeout="1s"), "seconds"),
-        (lambda client: client.queue("a").send([{1: "a", "1": "b"}]), "would be lost"),
+        (lambda client: client.queue("a").send([{1: "a", "1": "b"}]), "must be str"),
         (lambda client: client.queue("a").send(1, attributes={"a": None}), "attribute a must be a str"),
         (lambda client: client.queue("a").send(1, attributes={"a": b"x"}), "attribute a must be a str"),
         (lambda client: client.queue("a").send(1, attributes={"a": "x", "A": "y"}), "case"),

@@ -154,11 +154,11 @@ def test_authority_is_found(
     assert read(secure.url, tls={"file": str(pem), "directory": str(tmp_path)}.get(source, True))
 
 
-@pytest.mark.parametrize("tls", [True, False])
-def test_flag_never_disables_verification(secure: StubNode, tls: bool, caplog: pytest.LogCaptureFixture) -> None:
+def test_flag_never_disables_verification(secure: StubNode) -> None:
     with pytest.raises(ConfigurationError, match="certificate verify failed"):
-        read(secure.url, tls=tls)
-    assert ("tls=False does not disable" in caplog.text) != tls
+        read(secure.url, tls=True)
+    with pytest.raises(ValueError, match="tls=False cannot disable"):
+        read(secure.url, tls=False)
 
 
 @pytest.mark.parametrize(("tls", "message"), [(7, "tls must be an ssl"), ("missing.pem", "tls must name a PEM")])

@@ -3,7 +3,6 @@
 from collections.abc import Callable
 from typing import Any
 
-import pytest
 from support import counts, eventually, receive
 
 from holdfast_client import Holdfast, HoldfastError, Outgoing, Queue
@@ -51,20 +50,9 @@ def test_empty_filter_is_refused_or_selects_nothing(client: Holdfast, queue: Que
     }
     empty: list[object] = ["", " ", "\n", [], ()]
     for label, operation in (required | optional).items():
-        for value in [*empty, None] if label in required else empty:
+        for value in [*empty, None]:
             attempt(operation, value)
         assert counts(queue) == {"ready": 2, "dead": 2}, label
         assert len(queue.schedules()) == 1, label
         assert all(map(cache.get, ["plain", "tagged"])), label
     assert len(receive(queue, 2)) == 2
-
-
-def test_optional_filter_that_is_none_causes_a_warning(queue: Queue, caplog: pytest.LogCaptureFixture) -> None:
-    queue.purge()
-    queue.redrive(per_second=None)
-    assert not caplog.messages
-    queue.purge(states=None, older_than=None)
-    queue.purge_group("a", states=None, older_than=None)
-    queue.redrive(group=None, reason=None, ids=None)
-    named = [message.partition(" ")[0] for message in caplog.messages]
-    assert named == ["states", "older_than", "states", "older_than", "group", "reason", "ids"]

@@ -7,7 +7,7 @@ import pytest
 from stub_node import Reply, Seen, StubNode
 from support import eventually
 
-from holdfast_client import AsyncHoldfast, Holdfast, UnavailableError, _cache
+from holdfast_client import AsyncHoldfast, Holdfast, HoldfastError, OutcomeUnknownError, UnavailableError, _cache
 
 
 def problem(status: int, code: str, *headers: tuple[str, str]) -> Reply:
@@ -25,7 +25,7 @@ def test_outage_fails_loads_unless_cache_timeout_is_set(stub: StubNode) -> None:
         cache = client.cache("down")
         assert cache.get_or_load("k", lambda: (1, 2)) == [1, 2]
         with pytest.raises(UnavailableError, match="not sent"):
-            cache.delete("k")
+            cache.set("k", 1)
         assert client.cache("other").delete("k")
         stub.respond = lambda _: None
         eventually(lambda: cache.get_or_load("k", lambda: None))
@@ -123,6 +123,25 @@ def test_long_wait_is_logged_once(
     assert caplog.text.count("still waiting") == 1
 
 
-def test_lease_of_zero_causes_a_warning(stub: StubNode, caplog: pytest.LogCaptureFixture) -> None:
-    with Holdfast(stub.url) as client, client.lock("job", lease=0):
-        assert "never expires" in caplog.text
+def test_failed_deletions_are_completed_in_batches_up_to_a_limit(stub: StubNode) -> None:
+    keys, refused, deleted = [f"k{number}" for number in range(10_000)], {"k0"}, set()
+
+    def delete(key: str) -> object:
+        deleted.add(key)
+        return {"key": key, "status": 429 if key in refused else 204}
+
+    def respond(seen: Seen) -> object:
+        return {"items": [delete(item["key"]) for item in seen.body["items"]]} if "batch" in seen.line else None
+
+    stub.respond = lambda _: problem(429, "store-behind")
+    with Holdfast(stub.url) as client:
+        cache = client.cache("c")
+        with pytest.raises(OutcomeUnknownError):
+            cache.delete_many(keys)
+        with pytest.raises(HoldfastError, match=r"^store-behind$"):
+            cache.delete("beyond")
+        stub.respond = respond
+        eventually(lambda: deleted == set(keys))
+        assert cache.get("k9999")
+        with pytest.raises(UnavailableError, match="is pending"):
+            cache.get_many(["k0"])

@@ -22,6 +22,8 @@ interface Call
   url: string;
   count: number;
   json?: unknown;
+  olderThan?: number;
+  settings?: object;
   tags?: string[];
   attributes?: Record<string, string>;
   shared?: boolean;
@@ -32,7 +34,7 @@ interface Call
   entries?: Call[];
 }
 
-const millis = (seconds?: number) => seconds && seconds * 1000;
+const millis = (seconds?: number | "never") => (seconds === "never" ? Infinity : seconds && seconds * 1000);
 const emit = (line: object) =>
   console.log(JSON.stringify(line, (_, value) => (typeof value === "bigint" ? String(value) : value)));
 
@@ -59,7 +61,13 @@ async function task(event: string, signal?: AbortSignal, fields?: object): Promi
   return body(finish);
 }
 
-const NATIVE: Record<string, unknown> = { nan: { a: [NaN] }, opaque: { a: [new Set([1])] }, surrogate: "a\ud800" };
+const NATIVE: Record<string, unknown> = {
+  nan: { a: [NaN] },
+  opaque: { a: [new Set([1])] },
+  converted: { a: [new Date(0)] },
+  surrogate: "a\ud800",
+  deferred: { "@@observable": () => {} },
+};
 
 function body(c: Call): unknown {
   if (c.native) return NATIVE[c.native];
@@ -142,15 +150,20 @@ function operations(c: Call, signal: AbortSignal): Record<string, () => unknown>
     participate: async () => keep(await client.election(name).participate(work)),
     join: async () => keep(await client.group(name).join(c.member, value)),
     watch: () => watch(c),
-    create: async () => ({ created: await client[c.kind as "queue" | "cache"](name).create({ ttl: millis(c.ttl) }) }),
+    create: async () => ({
+      created: await client[c.kind as "queue" | "cache"](name).create(c.settings ?? { ttl: millis(c.ttl) }),
+    }),
     send: async () => {
-      await client.queue(name).send(body(c), { group: c.group, attributes: c.attributes, guard: target(c.guard) });
+      await client
+        .queue(name)
+        .send(body(c), { group: c.group, attributes: c.attributes, ttl: millis(c.ttl), guard: target(c.guard) });
     },
     sendAll: async () => {
       const message = { body: body(c), group: c.group, attributes: c.attributes };
       return { count: (await client.queue(name).sendAll(Array(c.count).fill(message))).length };
     },
     peek: () => client.queue(name).peek(c.messageId),
+    purgeQueue: async () => ({ count: await client.queue(name).purge({ olderThan: millis(c.olderThan) }) }),
     burst: async () => ({
       count: (await Promise.all(Array.from({ length: c.count }, operation(c.each, c, signal)))).length,
     }),
@@ -184,7 +197,9 @@ function operations(c: Call, signal: AbortSignal): Record<string, () => unknown>
       const entry = await client.cache(name).get(key);
       return entry && { ...shown(entry), version: entry.version };
     },
-    set: async () => ({ done: await client.cache(name).set(key, body(c), { tags, ifVersion, ifAbsent: c.ifAbsent }) }),
+    set: async () => ({
+      done: await client.cache(name).set(key, body(c), { ttl: millis(c.ttl), tags, ifVersion, ifAbsent: c.ifAbsent }),
+    }),
     delete: async () => ({ done: await client.cache(name).delete(key, { ifVersion }) }),
     increment: async () => ({ value: await client.cache(name).increment(key, BigInt(c.by)) }),
     purge: () => client.cache(name).purge(...(tags ?? [])),

@@ -30,8 +30,6 @@ export async function acquire(
 ): Promise<Claim> {
   segment(name);
   const body = members(options);
-  if (body.lease === "0ms")
-    context.config.warn(`a lease of 0 never expires; pass a positive lease for ${name}, or omit it`);
   const limit = wait === undefined ? Infinity : millis("wait", wait);
   const deadline = now() + limit;
   const scope = new Scope(limit ? limit + GRACE_MILLIS : Infinity, signal, context.granting.signal);

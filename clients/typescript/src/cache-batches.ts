@@ -41,6 +41,7 @@ export class CacheBatches {
     const stored = storedKeys(keys);
     const found = new Map<string, Row>();
     let pending = [...new Set(stored.values())];
+    await this.breaker.deletions.complete(this.path, pending, this.signal);
     while (pending.length) {
       const rows = await this.#send("get", pending);
       pending = [];
@@ -75,6 +76,7 @@ export class CacheBatches {
         });
       }
     }
+    await this.breaker.deletions.complete(this.path, [...latest.keys()], this.signal);
     for (const row of await this.#send("put", items)) if (row.status >= 300) refused.set(row.key, fromProblem(row));
     const [cause] = refused.values();
     if (!cause) return;
@@ -85,13 +87,18 @@ export class CacheBatches {
   /** Returns the keys that had an entry. */
   async delete(keys: Iterable<string>): Promise<Set<string>> {
     const stored = storedKeys(keys);
-    const conditional = [...new Set(stored.values())].map((key) => ({ key, ifMatch: "*" }));
+    const distinct = [...new Set(stored.values())];
+    const deleted = await this.breaker.deletions.track(this.path, "keys", distinct, this.#delete(distinct));
+    return new Set([...stored].filter(([, key]) => deleted.has(key)).map(([key]) => key));
+  }
+
+  async #delete(keys: string[]): Promise<Set<string>> {
+    const conditional = keys.map((key) => ({ key, ifMatch: "*" }));
     const rows = await this.#send("delete", conditional);
     // Only an unconditional delete voids a running load of a missing entry.
     const others = rows.filter(({ status }) => status >= 300).map(({ key }) => ({ key }));
     for (const row of await this.#send("delete", others)) if (row.status >= 300) throw fromProblem(row);
-    const deleted = new Set(rows.filter(({ status }) => status < 300).map(({ key }) => key));
-    return new Set([...stored].filter(([, key]) => deleted.has(key)).map(([key]) => key));
+    return new Set(rows.filter(({ status }) => status < 300).map(({ key }) => key));
   }
 
   async #send(operation: "get" | "put" | "delete", items: unknown[]): Promise<Row[]> {

@@ -1,17 +1,21 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Config } from "./config.js";
 import { HoldfastError, hasCode, isOutage, UnavailableError } from "./errors.js";
+import { PendingDeletions } from "./pending-deletions.js";
 import type { Reply, Request, Transport } from "./transport.js";
 import { ignore, RETRY_MILLIS } from "./waiting.js";
 
 /** With `cacheTimeout`, fails the requests to a cache at once from a timeout until a probe gets a response. */
 export class CacheBreaker {
+  readonly deletions: PendingDeletions;
   readonly #outages = new Map<string, unknown>();
 
   constructor(
     private readonly transport: Transport,
     private readonly config: Config,
-  ) {}
+  ) {
+    this.deletions = new PendingDeletions((request) => this.send(request), config.warn);
+  }
 
   async send(request: Request, signal?: AbortSignal): Promise<Reply> {
     const { cacheTimeout, warn } = this.config;

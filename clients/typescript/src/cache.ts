@@ -2,7 +2,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { CacheBatches, type FoundItem, listOf, MISSES } from "./cache-batches.js";
 import { CacheBreaker } from "./cache-breaker.js";
 import { storedKey } from "./cache-keys.js";
-import { requireFunction } from "./callbacks.js";
+import { rejectDeferred, requireFunction } from "./callbacks.js";
 import { owned } from "./connections.js";
 import { type Codec, Content } from "./content.js";
 import { type Context, Handle } from "./context.js";
@@ -35,6 +35,7 @@ export interface CacheSettings {
 }
 
 export interface EntryOptions extends Abortable {
+  /** Must be positive; `Infinity` for no expiry. The default is that of the cache. */
   ttl?: Duration;
   tags?: readonly string[];
 }
@@ -94,7 +95,10 @@ export class Entry<T = unknown> extends Content<T> {
 export class Cache<T = unknown> extends Handle {
   #breaker = this.context.caches;
 
-  /** Creates the cache unless it exists, and returns whether it did. */
+  /**
+   * Creates the cache unless it exists, and returns whether it did. An existing cache keeps its settings, and is refused
+   * if it could lose entries that this one would not.
+   */
   create(settings: CacheSettings = {}): Promise<boolean> {
     return this.context.create(this.path, settings);
   }
@@ -110,7 +114,9 @@ export class Cache<T = unknown> extends Handle {
   }
 
   async get(key: string, options: Abortable = {}): Promise<Entry<T> | undefined> {
-    return this.#entryOf(await this.#read(this.#at(key), {}, known(options, "signal").signal));
+    const { signal } = known(options, "signal");
+    await this.#completeDeletion(key, signal);
+    return this.#entryOf(await this.#read(this.#at(key), {}, signal));
   }
 
   /** Stores a value. Returns false if `ifAbsent` or `ifVersion` prevented that. */
@@ -118,19 +124,29 @@ export class Cache<T = unknown> extends Handle {
     const { ttl, tags, ifAbsent, ...rest } = requireOptions(options, 'options, such as { ttl: "5m" }');
     const request = this.#write(key, ttl, tags);
     if (ifAbsent) request.headers = { ...request.headers, "If-None-Match": "*" };
-    return this.#change({ ...request, body: this.context.config.codec.encode(value) }, rest);
+    request.body = this.context.config.codec.encode(value);
+    await this.#completeDeletion(key, rest.signal);
+    return this.#change(request, rest);
   }
 
-  /** Deletes the entry, if any. Returns false if `ifVersion` prevented that. */
+  /**
+   * Deletes the entry, if any. Returns false if `ifVersion` prevented that. Without a condition, the client repeats a
+   * deletion that fails in an outage.
+   */
   async delete(key: string, options: DeleteOptions = {}): Promise<boolean> {
-    return this.#change({ method: "DELETE", path: this.#at(key) }, options);
+    const request: Request = { method: "DELETE", path: this.#at(key) };
+    const { ifVersion, guard, signal } = known(options, "ifVersion", "guard", "signal");
+    if (ifVersion === undefined && !guard) return this.#track(key, this.#change(request, options));
+    await this.#completeDeletion(key, signal);
+    return this.#change(request, options);
   }
 
   /** Deletes the entry, and returns whether it existed. A missing entry costs a second request. */
   async remove(key: string, options: Abortable = {}): Promise<boolean> {
     const request: Request = { method: "DELETE", path: this.#at(key) };
-    if (await this.#change({ ...request, headers: { "If-Match": "*" } }, known(options, "signal"))) return true;
-    await this.#change(request, options); // only an unconditional delete voids a running load
+    const ifPresent = { ...request, headers: { "If-Match": "*" } };
+    if (await this.#track(key, this.#change(ifPresent, known(options, "signal")))) return true;
+    await this.#track(key, this.#change(request, options)); // only an unconditional delete voids a running load
     return false;
   }
 
@@ -186,6 +202,7 @@ export class Cache<T = unknown> extends Handle {
   async *keys(prefix = "", options: Abortable = {}): AsyncGenerator<string, void> {
     const { signal } = known(options, "signal");
     let query: Request["query"] = { prefix: textOf("the prefix", prefix), limit: KEYS_PER_PAGE };
+    await this.#breaker.deletions.complete(this.path, undefined, signal);
     for (;;) {
       const { content } = await this.#breaker.send({ method: "GET", path: `${this.path}/entries`, query }, signal);
       const { keys, cursor } = content.json() as KeyPage;
@@ -200,19 +217,21 @@ export class Cache<T = unknown> extends Handle {
     const { ttl, tags, signal } = known(options, "ttl", "tags", "signal");
     const write = this.#write(key, ttl, tags);
     const request: Request = { ...write, method: "POST", path: `${write.path}/increment`, body: { by: String(by) } };
+    await this.#completeDeletion(key, signal);
     const { content } = await this.#breaker.send(request, signal);
     return BigInt((content.json() as { value: string }).value);
   }
 
   /** Deletes all entries that have one of the tags. */
   async purge(...tags: string[]): Promise<void> {
-    await this.#breaker.send({ method: "POST", path: `${this.path}/purge`, body: { tags } });
+    const purging = this.#breaker.send({ method: "POST", path: `${this.path}/purge`, body: { tags } });
+    await this.#breaker.deletions.track(this.path, "tags", tags, purging);
   }
 
   /**
    * Returns the decoded value. On a miss, one caller in the cluster loads it, and the others wait. A loader returns
    * `undefined` to record that there is no value. If it fails, a stale value is returned while the cache retains one.
-   * Without a serializer, the result is the JSON form of the loaded value, in which a `Date` is a string.
+   * Without a serializer, the result is the JSON form of the loaded value.
    */
   async getOrLoad<V extends T | undefined>(
     key: string,
@@ -227,7 +246,9 @@ export class Cache<T = unknown> extends Handle {
     // A nested call would wait for its own lease.
     const reply = this.#holdsLease(enclosingLoads.getStore()?.at(-1), write.path)
       ? undefined
-      : await this.#awaitEntry(write.path, waiter, signal).catch((error) => this.#bypassInOutage(error));
+      : await this.#completeDeletion(key, signal)
+          .then(() => this.#awaitEntry(write.path, waiter, signal))
+          .catch((error) => this.#bypassInOutage(error));
     if (!reply && waiter.shared) {
       const { body } = waiter.shared;
       return (body && codec.decode(codec.encode(body))) as V; // a copy, because bytes are mutable
@@ -252,6 +273,20 @@ export class Cache<T = unknown> extends Handle {
   /** @internal Passes the warning of an adapter to the client's listener. */
   warn(message: string, cause: unknown): void {
     this.context.config.warn(message, cause);
+  }
+
+  /** @internal Returns whether the client will delete the entry as soon as it can. */
+  isDeletionPending(key: string): boolean {
+    return this.#breaker.deletions.affects(this.path, [storedKey(key)]);
+  }
+
+  #track<R>(key: string, deletion: Promise<R>): Promise<R> {
+    return this.#breaker.deletions.track(this.path, "keys", [storedKey(key)], deletion);
+  }
+
+  async #completeDeletion(key: string, signal: AbortSignal | undefined): Promise<void> {
+    const { deletions } = this.#breaker;
+    if (deletions.affects(this.path)) await deletions.complete(this.path, [storedKey(key)], signal);
   }
 
   #batches(options: Abortable): CacheBatches {
@@ -384,7 +419,9 @@ export class Cache<T = unknown> extends Handle {
 /** Marks the asynchronous context of the loader. Work that the loader starts inherits it, and can outlive the load. */
 async function runLoader(load: Load, loader: () => unknown): Promise<unknown> {
   try {
-    return await enclosingLoads.run([...(enclosingLoads.getStore() ?? []), load], loader);
+    const value = await enclosingLoads.run([...(enclosingLoads.getStore() ?? []), load], loader);
+    rejectDeferred("the loader", value);
+    return value;
   } finally {
     load.context = undefined;
   }

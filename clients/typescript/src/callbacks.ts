@@ -20,13 +20,16 @@ export class Callbacks {
   constructor(private readonly client?: Callbacks) {}
 
   /** Runs a callback in its own asynchronous context, so that what it enters is invisible to later ones. */
-  async run<T>(callback: () => T): Promise<Awaited<T>> {
+  async run<T>(name: string, callback: () => T): Promise<Awaited<T>> {
     const call = { running: true, closing: false };
     const owners = [this, this.client ?? this];
     for (const owner of owners) owner.#calls.add(call);
     try {
       const calls = [...currentCalls(), call];
-      return await new AsyncResource("HoldfastCallback").runInAsyncScope(() => enclosingCalls.run(calls, callback));
+      const scope = new AsyncResource("HoldfastCallback");
+      const result = await scope.runInAsyncScope(() => enclosingCalls.run(calls, callback));
+      rejectDeferred(name, result);
+      return result;
     } finally {
       call.running = false;
       for (const owner of owners) owner.#calls.delete(call);
@@ -54,12 +57,24 @@ function currentCalls(): Call[] {
 
 export function requireFunction(name: string, value: unknown): void {
   if (typeof value !== "function") throw new TypeError(`${name} must be a function, not ${typeof value}`);
-  rejectGenerator(name, value);
+  rejectDeferred(name, value);
 }
 
-/** Takes a callback or its result. */
-export function rejectGenerator(name: string, value: unknown): void {
+/** Takes a callback or its result, and refuses work that has not run when the callback has returned. */
+export function rejectDeferred(name: string, value: unknown): void {
   if (types.isGeneratorFunction(value) || types.isGeneratorObject(value)) {
     throw new TypeError(`${name} is a generator, whose body would not run; use a plain or async function`);
   }
+  if (isObservable(value)) {
+    throw new TypeError(`${name} returned an Observable, whose work would not run; return lastValueFrom(observable)`);
+  }
+  if (Array.isArray(value) && value.some(types.isPromise)) {
+    throw new TypeError(`${name} returned promises, whose work may not have ended; return Promise.all(promises)`);
+  }
+}
+
+/** Uses the marker by which libraries recognize each other's observables. Other objects have `subscribe` too. */
+function isObservable(value: unknown): boolean {
+  const marker = (Symbol as { observable?: symbol }).observable ?? "@@observable";
+  return typeof (value as Record<PropertyKey, unknown> | undefined)?.[marker] === "function";
 }

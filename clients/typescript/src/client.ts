@@ -52,7 +52,8 @@ export class Holdfast implements AsyncDisposable {
   /** Holds a lock until `work` has ended. Throws `GrantLostError` if the lock was lost meanwhile. */
   async withLock<T>(name: string, options: LockOptions, work: (hold: Hold) => T): Promise<Awaited<T>> {
     requireFunction("the third argument", work);
-    return holding(await this.lock(name, options), (hold) => this.#context.callbacks.run(() => work(hold)));
+    const { callbacks } = this.#context;
+    return holding(await this.lock(name, options), (hold) => callbacks.run("the work under a lock", () => work(hold)));
   }
 
   semaphore(name: string): Semaphore {

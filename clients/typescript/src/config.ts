@@ -66,7 +66,7 @@ export function configure(options: ClientOptions) {
     cacheTimeout,
     fetch,
     requestsMax: positiveInteger("requestsMax", requestsMax),
-    codec: new Codec(serializer, warn),
+    codec: new Codec(serializer),
     warn,
   };
 }

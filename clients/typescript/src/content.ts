@@ -35,12 +35,7 @@ export interface Serializer {
 
 /** Converts between values and their bytes, and rejects a value that would lose data. */
 export class Codec {
-  readonly #warned = new Set<string>();
-
-  constructor(
-    private readonly serializer: Serializer | undefined,
-    private readonly warn: (message: string) => void,
-  ) {}
+  constructor(private readonly serializer: Serializer | undefined) {}
 
   encode(value: unknown): Content {
     if (value instanceof Content) return copyOf(value.data, value.contentType);
@@ -49,7 +44,7 @@ export class Codec {
     }
     if (types.isAnyArrayBuffer(value)) return this.encode(new Uint8Array(value));
     if (ArrayBuffer.isView(value)) return copyOf(value, "application/octet-stream");
-    if (!this.serializer) return new Content(Buffer.from(this.#stringify(value)), "application/json");
+    if (!this.serializer) return new Content(Buffer.from(stringify(value)), "application/json");
     const content = this.serializer.encode(value);
     if (!(content instanceof Content) || UNSERIALIZED.test(content.contentType)) {
       throw new TypeError("a serializer must return a Content with a media type of its own, such as application/cbor");
@@ -61,27 +56,21 @@ export class Codec {
     const content = new Content(data, contentType);
     return this.serializer && !UNSERIALIZED.test(contentType) ? this.serializer.decode(content) : content.value;
   }
+}
 
-  #stringify(root: unknown): string {
-    const converted = new Set<string>();
-    const json = JSON.stringify(root, function (this: Record<string, unknown>, key: string, value: unknown) {
-      const original = typeof value === "string" || typeof value === "object" ? this[key] : value;
-      if (types.isDate(original) && value === null) throw notJson("an invalid Date", key);
-      if (types.isDate(original) || types.isUint8Array(original)) converted.add(kindOf(original));
-      if (hasOnlyGetters(value)) converted.add("class instance with only private fields");
-      // An absent property is still undefined for the reader, and a method is not data.
-      const omitted = (value === undefined || typeof value === "function") && !Array.isArray(this);
-      if (!omitted && !isJson(value)) throw notJson(typeof value === "number" ? String(value) : kindOf(value), key);
-      return value;
-    });
-    if (json === undefined) throw notJson(kindOf(root), "");
-    for (const kind of converted) {
-      if (this.#warned.has(kind)) continue;
-      this.#warned.add(kind);
-      this.warn(`a ${kind} is read back in its JSON form; convert it yourself, or set the option serializer`);
-    }
-    return json;
-  }
+function stringify(root: unknown): string {
+  const json = JSON.stringify(root, function (this: Record<string, unknown>, key: string, value: unknown) {
+    // These define a JSON form, but would be read back as a string or a plain object.
+    const original = typeof value === "string" || typeof value === "object" ? this[key] : value;
+    if (types.isDate(original) || types.isUint8Array(original)) throw notJson(kindOf(original), key);
+    if (hasOnlyGetters(value)) throw notJson("an instance with only private fields", key);
+    // An absent property is still undefined for the reader, and a method is not data.
+    const omitted = (value === undefined || typeof value === "function") && !Array.isArray(this);
+    if (!omitted && !isJson(value)) throw notJson(typeof value === "number" ? String(value) : kindOf(value), key);
+    return value;
+  });
+  if (json === undefined) throw notJson(kindOf(root), "");
+  return json;
 }
 
 /** Copies the bytes, so that a request that is queued or retried sends those of the call. */
@@ -99,7 +88,7 @@ function isJson(value: unknown): boolean {
   return Object.keys(value ?? {}).length > 0;
 }
 
-/** Such an instance becomes `{}`. It is not refused, because its getters may be constants. */
+/** Such an instance becomes `{}`. */
 function hasOnlyGetters(value: unknown): boolean {
   if (typeof value !== "object" || !value || Array.isArray(value) || Object.keys(value).length) return false;
   const members = Object.getOwnPropertyDescriptors(Object.getPrototypeOf(value) ?? {});

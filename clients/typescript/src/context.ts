@@ -4,12 +4,12 @@ import { CacheBreaker } from "./cache-breaker.js";
 import { Callbacks } from "./callbacks.js";
 import { CloseDeadline } from "./close-deadline.js";
 import type { Config } from "./config.js";
-import { ClosedError, HoldfastError, isOutage } from "./errors.js";
+import { ClosedError, HoldfastError, isOutage, OutcomeUnknownError } from "./errors.js";
 import type { FillWaiter } from "./fill-waiter.js";
 import { type OpenedSession, Session } from "./session.js";
 import { type Request, Transport } from "./transport.js";
 import { type Duration, known, members, segment, timeLimit } from "./values.js";
-import { type Abortable, abortable, now, pause, Sequencer } from "./waiting.js";
+import { type Abortable, abortable, now, pause, RETRY_MILLIS, Sequencer } from "./waiting.js";
 
 /** Long enough for a leader election, and short enough not to hold up a shutdown when the cluster is gone. */
 export const FAREWELL_MILLIS = 4000;
@@ -73,23 +73,32 @@ export class Context {
     abandonedSessions.register(this, [this.#session, this.config], this);
   }
 
+  /** Returns once a subscription gets all further publications. */
   async create(path: string, settings: object): Promise<boolean> {
-    const condition = { headers: { "If-None-Match": "*" }, accept: ["version-differs"] };
-    return this.#declare({ method: "PUT", path, body: members(settings), ...condition });
+    const body = members(settings);
+    const condition = { headers: { "If-None-Match": "*", Prefer: "declare" }, accept: ["version-differs"] };
+    const deadline = now() + this.config.timeout;
+    for (let created = false; ; await pause(RETRY_MILLIS)) {
+      const { status, pendingShards } = await this.#sendSettings({ method: "PUT", path, body, ...condition });
+      created ||= status === 201;
+      if (!body.topic || !pendingShards?.length) return created;
+      if (now() >= deadline) throw new OutcomeUnknownError(`${path} was defined, but its data group is unavailable`);
+    }
   }
 
   async define(path: string, settings: object): Promise<void> {
-    await this.#declare({ method: "PUT", path, body: members(settings) });
+    await this.#sendSettings({ method: "PUT", path, body: members(settings) });
   }
 
   async update(path: string, changes: object): Promise<void> {
-    await this.#declare({ method: "PATCH", path, body: members(changes, true) });
+    await this.#sendSettings({ method: "PATCH", path, body: members(changes, true) });
   }
 
-  async #declare(request: Request): Promise<boolean> {
-    const { code, warnings } = await this.transport.json<{ code?: string; warnings?: string[] }>(request);
+  async #sendSettings(request: Request): Promise<{ status: number; pendingShards?: number[] | undefined }> {
+    const { status, content } = await this.transport.send(request);
+    const { warnings, pendingShards } = content.json() as { warnings?: string[]; pendingShards?: number[] };
     this.logWarnings(request.path, warnings);
-    return !code;
+    return { status, pendingShards };
   }
 
   /** Logs the server's warnings about a definition, such as a pattern that cannot match. */

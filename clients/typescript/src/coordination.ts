@@ -1,5 +1,5 @@
 import { acquire, type WaitOptions } from "./acquisition.js";
-import { rejectGenerator, requireFunction } from "./callbacks.js";
+import { requireFunction } from "./callbacks.js";
 import { type Claim, ELECTION, SEMAPHORE } from "./claim.js";
 import type { CloseDeadline } from "./close-deadline.js";
 import { Activity, type Context, Handle } from "./context.js";
@@ -116,7 +116,7 @@ export class Candidacy extends Activity {
   }
 
   async #run(campaign: Campaign, work: (term: Leadership) => unknown): Promise<void> {
-    const lead = async (term: Leadership) => rejectGenerator("work", await this.callbacks.run(() => work(term)));
+    const lead = (term: Leadership) => this.callbacks.run("work", () => work(term));
     while (this.#term || !this.stopping.aborted) {
       try {
         this.#term ??= await campaign({ signal: this.stopping });

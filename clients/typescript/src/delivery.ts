@@ -1,5 +1,4 @@
 import { inspect } from "node:util";
-import { rejectGenerator } from "./callbacks.js";
 import { type Codec, Content } from "./content.js";
 import type { Context } from "./context.js";
 import { RetryLaterError, UnprocessableError } from "./errors.js";
@@ -158,7 +157,7 @@ export class Delivery {
     try {
       const message = new Message(this.row, this.#work, this.context.config.codec);
       const queueName = decodeURIComponent(this.queue.slice("queues/".length));
-      rejectGenerator("the handler", await traced(queueName, message, () => handler(message)));
+      await traced(queueName, message, () => handler(message));
       return undefined;
     } catch (error) {
       return { error };

@@ -2,7 +2,9 @@ import type { Cache, CacheSettings, Entry } from "./cache.js";
 import { Holdfast } from "./client.js";
 import type { ClientOptions } from "./config.js";
 import { BatchError, HoldfastError, hasCode, isOutage } from "./errors.js";
+import { KeyOrder } from "./key-order.js";
 import { KeyvLayout } from "./keyv-layout.js";
+import { OvertakingDeletions } from "./overtaking-deletions.js";
 import { known, members } from "./values.js";
 import { ignore, now } from "./waiting.js";
 
@@ -33,12 +35,13 @@ export class KeyvHoldfast {
   readonly #cache: Cache<string>;
   readonly #settings: CacheSettings;
   readonly #warnedAt = new Map<Operation, number>();
+  readonly #order = new KeyOrder();
+  readonly #overtaking = new OvertakingDeletions();
   #namespace: string | undefined;
   #layout = new KeyvLayout(DEFAULT_NAMESPACE);
   #creation: Promise<unknown> | undefined;
   #isAttached = false;
   #isShared = false;
-  #hasSeveralNamespaces = false;
 
   /** @param holdfast a client, or the options of a client that the store creates */
   constructor(holdfast: Holdfast | ClientOptions, cacheName: string, options: KeyvHoldfastOptions = {}) {
@@ -54,7 +57,9 @@ export class KeyvHoldfast {
 
   set namespace(namespace: string | undefined) {
     const layout = new KeyvLayout(namespace || DEFAULT_NAMESPACE);
-    this.#hasSeveralNamespaces ||= this.#isShared && layout.tag !== this.#layout.tag;
+    if (this.#isShared && layout.tag !== this.#layout.tag) {
+      throw new TypeError("a store has one namespace, so it would mix their entries; create a store for each Keyv");
+    }
     this.#isAttached = true;
     this.#namespace = namespace;
     this.#layout = layout;
@@ -70,16 +75,19 @@ export class KeyvHoldfast {
   }
 
   get<Value = string>(key: string): Promise<Value | undefined> {
-    return this.#run("read", async (layout) => {
+    return this.#report("read", async (layout) => {
       const entryKey = layout.keyOf(key);
-      return freshPair(layout, entryKey, await this.#cache.get(entryKey))?.[1] as Value | undefined;
+      await this.#order.after([entryKey]);
+      const entry = await this.#creating(() => this.#cache.get(entryKey));
+      return freshPair(layout, entryKey, entry)?.[1] as Value | undefined;
     });
   }
 
   getMany<Value = string>(keys: string[]): Promise<(Value | undefined)[]> {
-    return this.#run("read", async (layout) => {
+    return this.#report("read", async (layout) => {
       const entryKeys = keys.map((key) => layout.keyOf(key));
-      const entries = await this.#cache.getMany(entryKeys);
+      await this.#order.after(entryKeys);
+      const entries = await this.#creating(() => this.#cache.getMany(entryKeys));
       return entryKeys.map((key) => freshPair(layout, key, entries.get(key))?.[1] as Value | undefined);
     });
   }
@@ -92,43 +100,52 @@ export class KeyvHoldfast {
     return (await this.getMany(keys)).map((value) => value !== undefined);
   }
 
-  /** If the value is refused, deletes the previous one, which would otherwise remain readable. */
+  /** If the value is not stored, deletes the previous one, which would otherwise remain readable. */
   set(key: string, value: unknown, ttl?: number): Promise<boolean> {
-    return this.#run("write", async (layout) => {
-      const entryKey = layout.keyOf(key);
-      try {
-        return await this.#cache.set(entryKey, layout.textOf(key, value), { ttl: lifetimeOf(ttl), tags: [layout.tag] });
-      } catch (error) {
-        if (error instanceof HoldfastError && !isOutage(error)) await this.#cache.delete(entryKey).catch(ignore);
-        throw error;
-      }
+    return this.#report("write", async (layout) => {
+      const entry = { key: layout.keyOf(key), value: layout.textOf(key, value), ttl: lifetimeOf(ttl) };
+      if (this.#overtaking.covers(key)) return this.#order.after([entry.key]).then(() => true);
+      const write = () => this.#cache.set(entry.key, entry.value, { ttl: entry.ttl, tags: [layout.tag] });
+      return this.#order.write(entry.key, () => this.#write(layout, [entry.key], write));
     });
   }
 
-  /** Returns whether each value was stored. Deletes the previous value of a refused one. */
+  /** Returns whether each value was stored. Deletes the previous value of any other. */
   // biome-ignore lint/suspicious/noExplicitAny: Keyv 5 declares no result, but passes it to its caller
   setMany(pairs: { key: string; value: unknown; ttl?: number | undefined }[]): Promise<any> {
-    return this.#run("write", async (layout) => {
-      const entries = pairs.map(({ key, value, ttl }) => ({
-        key: layout.keyOf(key),
-        value: layout.textOf(key, value),
-        ttl: lifetimeOf(ttl),
-      }));
+    return this.#report("write", async (layout) => {
+      const entries = pairs
+        .filter(({ key }) => !this.#overtaking.covers(key))
+        .map(({ key, value, ttl }) => ({
+          key: layout.keyOf(key),
+          value: layout.textOf(key, value),
+          ttl: lifetimeOf(ttl),
+        }));
+      const keys = entries.map(({ key }) => key);
+      const write = () => this.#cache.setMany(entries, { tags: [layout.tag] });
       try {
-        await this.#cache.setMany(entries, { tags: [layout.tag] });
-        return entries.map(() => true);
+        await this.#order.change(keys, () => this.#write(layout, keys, write));
+        return pairs.map(() => true);
       } catch (error) {
         if (!(error instanceof BatchError)) throw error;
         this.#warn("write", error);
-        const stored = error.results.map((result) => typeof result === "string");
-        await this.#cache.deleteMany(entries.filter((_, index) => !stored[index]).map(({ key }) => key));
-        return stored;
+        const refused = new Set(refusedKeys(keys, error));
+        return pairs.map(({ key }) => !refused.has(layout.keyOf(key)));
       }
     });
   }
 
+  /** @internal Reports that Keyv has begun a write, which therefore follows the deletions so far. */
+  expectWrite(key: string): void {
+    this.#overtaking.forget(key);
+  }
+
   delete(key: string): Promise<boolean> {
-    return this.#run("delete", (layout) => this.#cache.remove(layout.keyOf(key)));
+    return this.#report("delete", (layout) => {
+      const entryKey = layout.keyOf(key);
+      const deletion = () => this.#delete(layout, [entryKey], () => this.#cache.remove(entryKey));
+      return this.#overtaking.record([key], this.#order.change([entryKey], deletion));
+    });
   }
 
   /** Returns whether all keys had a value. */
@@ -138,20 +155,19 @@ export class KeyvHoldfast {
 
   /** @internal Returns whether each key had a value. */
   deleteEach(keys: string[]): Promise<boolean[]> {
-    return this.#run("delete", async (layout) => {
+    return this.#report("delete", async (layout) => {
       const entryKeys = keys.map((key) => layout.keyOf(key));
-      const deleted = await this.#cache.deleteMany(entryKeys);
+      const deletion = () => this.#delete(layout, entryKeys, () => this.#cache.deleteMany(entryKeys));
+      const deleted = await this.#overtaking.record(keys, this.#order.change(entryKeys, deletion));
       return entryKeys.map((key) => deleted.has(key));
     });
   }
 
   /** Deletes the values of this namespace. */
   clear(): Promise<void> {
-    return this.#run("clear", async (layout) => {
-      if (this.#hasSeveralNamespaces) {
-        throw new TypeError("this store serves several namespaces, so clear would mix them; create one for each Keyv");
-      }
-      await this.#cache.purge(layout.tag);
+    return this.#report("clear", (layout) => {
+      const purge = () => this.#creating(() => this.#cache.purge(layout.tag));
+      return this.#overtaking.record("all", this.#order.clear(purge));
     });
   }
 
@@ -178,18 +194,48 @@ export class KeyvHoldfast {
     return pairs.filter((pair) => pair !== undefined) as [string, Value][];
   }
 
-  /** Creates a missing cache. Reports a failure, because Keyv turns most into a miss or `false`. */
-  async #run<R>(operation: Operation, work: (layout: KeyvLayout) => Promise<R>): Promise<R> {
-    const layout = this.#layout;
+  async #write<R>(layout: KeyvLayout, keys: string[], write: () => Promise<R>): Promise<R> {
     try {
-      return await work(layout).catch(async (error) => {
-        if (!hasCode(error, "cache-unknown")) throw error;
-        this.#creation ??= this.#cache.create(this.#settings).finally(() => {
-          this.#creation = undefined;
-        });
-        await this.#creation;
-        return work(layout);
+      return await this.#creating(write);
+    } catch (error) {
+      if (error instanceof HoldfastError) {
+        const outdated = error instanceof BatchError ? refusedKeys(keys, error) : keys;
+        await this.#delete(layout, outdated, () => this.#cache.deleteMany(outdated)).catch(ignore);
+      }
+      throw error;
+    }
+  }
+
+  /** If the client cannot remember any more keys to delete after an outage, it clears the namespace instead. */
+  async #delete<R>(layout: KeyvLayout, keys: string[], deletion: () => Promise<R>): Promise<R> {
+    try {
+      return await this.#creating(deletion);
+    } catch (error) {
+      if (isOutage(error) && !keys.every((key) => this.#cache.isDeletionPending(key))) {
+        await this.#cache.purge(layout.tag).catch(ignore);
+      }
+      throw error;
+    }
+  }
+
+  /** Repeats the call after creating the cache, if that is missing. */
+  async #creating<R>(call: () => Promise<R>): Promise<R> {
+    try {
+      return await call();
+    } catch (error) {
+      if (!hasCode(error, "cache-unknown")) throw error;
+      this.#creation ??= this.#cache.create(this.#settings).finally(() => {
+        this.#creation = undefined;
       });
+      await this.#creation;
+      return call();
+    }
+  }
+
+  /** Reports a failure, because Keyv turns most into a miss or `false`. */
+  async #report<R>(operation: Operation, work: (layout: KeyvLayout) => Promise<R>): Promise<R> {
+    try {
+      return await work(this.#layout);
     } catch (error) {
       this.#warn(operation, error);
       throw error;
@@ -208,7 +254,11 @@ function freshPair(layout: KeyvLayout, key: string, entry: Entry | undefined): [
   return entry && !entry.stale ? layout.pairOf(key, entry) : undefined;
 }
 
-/** For both Keyv and Holdfast, 0 means no expiry. */
+function refusedKeys(keys: string[], { results }: BatchError): string[] {
+  return keys.filter((_, index) => typeof results[index] !== "string");
+}
+
+/** For Keyv, 0 means no expiry. */
 function lifetimeOf(ttl: number | undefined): number {
-  return (ttl ?? 0) === 0 ? 0 : Math.min(Math.max(Number(ttl), 1), TTL_MILLIS_MAX);
+  return (ttl ?? 0) === 0 ? Infinity : Math.min(Math.max(Number(ttl), 1), TTL_MILLIS_MAX);
 }

@@ -30,6 +30,11 @@ export function createKeyv<Value = any>(
   const store = new KeyvHoldfast(holdfast, cacheName, { settings });
   // The store adds the namespace to each key.
   const keyv = new Keyv<Value>({ useKeyPrefix: false, ...keyvOptions, store });
+  const set = keyv.set.bind(keyv);
+  keyv.set = (key: string, ...rest: [unknown, number?]) => {
+    store.expectWrite(key);
+    return set(key, ...rest);
+  };
   if (typeof keyv.generateIterator === "function") {
     // Keyv 5 attaches an iterator only to the stores that it knows by name.
     keyv.iterator = keyv.generateIterator(() => store.iterator());

@@ -121,7 +121,10 @@ type StatsResponse = Omit<QueueStats, "oldestReady" | "oldestBlocked" | "unavail
 };
 
 export class Queue<T = unknown> extends Destination {
-  /** Creates the queue unless it exists, and returns whether it did. With `topic`, it is a subscription. */
+  /**
+   * Creates the queue unless it exists, and returns whether it did. With `topic`, it is a subscription. An existing
+   * queue gets the missing patterns, and is refused if it could lose or reorder messages that this one would not.
+   */
   create(settings: QueueSettings = {}): Promise<boolean> {
     return this.context.create(this.path, settings);
   }
@@ -210,7 +213,7 @@ export class Queue<T = unknown> extends Destination {
 
   async #purge(options: PurgeOptions, group?: string): Promise<number> {
     const { signal, ...filter } = known(options, "states", "olderThan", "signal");
-    this.#checkFilters("purge", filter);
+    checkFilters("purge", filter);
     let total = 0;
     for (let upTo: string[] | undefined; ;) {
       const request: Request = {
@@ -232,7 +235,7 @@ export class Queue<T = unknown> extends Destination {
   /** Makes dead letters ready again, and returns their number. If the call is abandoned, the redrive continues. */
   async redrive(options: RedriveOptions = {}): Promise<number> {
     const { signal, ...filter } = known(options, "group", "reason", "perSecond", "ids", "signal");
-    this.#checkFilters("redrive", filter);
+    checkFilters("redrive", filter);
     const { transport } = this.context;
     const path = `${this.path}/redrive`;
     const started = await this.#change<{ task: string; redriven: number }>("POST", path, { signal }, members(filter));
@@ -242,23 +245,6 @@ export class Queue<T = unknown> extends Destination {
       const { state, redriven } = await transport.json<{ state: string; redriven: number }>(request, signal);
       if (state !== "RUNNING") return redriven;
       await pause(RETRY_MILLIS, signal);
-    }
-  }
-
-  /** Prevents a filter that has lost its value from silently selecting every message. */
-  #checkFilters(operation: string, options: object): void {
-    for (const [name, value] of Object.entries(options)) {
-      if (name === "perSecond") continue;
-      if (value === null || (name === "reason" && value === "")) {
-        throw new TypeError(
-          `${name} must not be ${JSON.stringify(value)}; omit it to ${operation} without this filter`,
-        );
-      }
-      if (value === undefined) {
-        this.context.config.warn(
-          `${name} is undefined, so it does not restrict ${operation}; omit it if that is intended`,
-        );
-      }
     }
   }
 
@@ -332,6 +318,15 @@ export class Queue<T = unknown> extends Destination {
   async #delete(path: string, missing: string, options: Abortable): Promise<boolean> {
     const { signal } = known(options, "signal");
     return !(await this.context.transport.send({ method: "DELETE", path, accept: [missing] }, signal)).code;
+  }
+}
+
+/** Prevents a filter that has lost its value from selecting every message. */
+function checkFilters(operation: string, options: object): void {
+  for (const [name, value] of Object.entries(options)) {
+    if (name !== "perSecond" && (value === undefined || value === null || (name === "reason" && value === ""))) {
+      throw new TypeError(`${name} must not be ${JSON.stringify(value)}; omit it to ${operation} without this filter`);
+    }
   }
 }
 

@@ -7,8 +7,11 @@ import { Destination, type SendOptions } from "./destination.js";
 import { UnavailableError } from "./errors.js";
 import type { Session } from "./session.js";
 import { requireOptions, segment } from "./values.js";
-import { ignore } from "./waiting.js";
+import { ignore, now } from "./waiting.js";
 import { type Source, Worker, type WorkerOptions } from "./worker.js";
+
+/** A subscription that stays full must not make its listener reload the state for each message. */
+const SKIP_REPORT_MILLIS = 5000;
 
 export interface PublishOptions extends SendOptions {
   subject?: string;
@@ -21,7 +24,7 @@ export interface PublishOptions extends SendOptions {
 export interface SubscribeOptions extends WorkerOptions {
   /** Patterns of subjects, in which `*` matches one word and `#` any number. */
   match?: string | readonly string[];
-  /** Called when the subscription was lost and has been renewed, so messages may have been missed. */
+  /** Called if messages may have been missed: the subscription has skipped some, or was lost and has been renewed. */
   onGap?: () => unknown;
 }
 
@@ -45,6 +48,9 @@ class TemporaryQueue implements Source {
   #session: Session | undefined;
   #exists = false;
   #existed = false;
+  #skipped = "";
+  #reportedSkipped = "";
+  #nextSkipReport = 0;
 
   constructor(
     private readonly context: Context,
@@ -62,6 +68,7 @@ class TemporaryQueue implements Source {
         this.path = `queues/${segment(this.topic)}.tmp-${randomBytes(8).toString("hex")}`;
       }
       if (!this.#exists) await this.#create(session, callbacks);
+      if (this.#skipped !== this.#reportedSkipped && now() >= this.#nextSkipReport) await this.#reportSkips(callbacks);
     });
   }
 
@@ -76,11 +83,23 @@ class TemporaryQueue implements Source {
     if (queue.pendingShards?.length)
       throw new UnavailableError(`the data group of the topic ${this.topic} is unavailable`);
     this.#exists = true;
+    this.#skipped = this.#reportedSkipped = "";
     if (this.#existed) {
-      this.context.config.warn(`subscribed to ${this.topic} again; messages may have been missed`);
-      await callbacks.run(this.onGap);
+      this.context.config.warn(`the subscription to ${this.topic} was renewed; messages may have been missed`);
+      await callbacks.run("onGap", this.onGap);
     }
     this.#existed = true;
+  }
+
+  async #reportSkips(callbacks: Callbacks): Promise<void> {
+    this.#reportedSkipped = this.#skipped;
+    this.#nextSkipReport = now() + SKIP_REPORT_MILLIS;
+    this.context.config.warn(`the subscription to ${this.topic} has skipped messages, because it was full or paused`);
+    await callbacks.run("onGap", this.onGap);
+  }
+
+  onSkipped(count: string): void {
+    this.#skipped = count;
   }
 
   onMissing(): void {

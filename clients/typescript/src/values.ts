@@ -8,7 +8,7 @@ export type Patch<T> = T extends readonly unknown[] | string | number | boolean
 
 const UNITS: Record<string, number> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 const DURATIONS =
-  /^(backoff(max)?|catchup|claim|deduplication|(lock)?delay|every|for|keepdead|lease|minhold|olderthan|per|stale.+|(negative)?ttl|visibility|wait)$/i;
+  /^(backoff(max)?|catchup|claim|deduplication|(lock)?delay|every|for|keepdead|minhold|negativettl|olderthan|per|stale.+|visibility|wait)$/i;
 
 export function millis(name: string, duration: Duration): number {
   const [, count, unit = ""] = /^([\d.]+)([a-z]+)$/.exec(String(duration)) ?? [];
@@ -22,6 +22,14 @@ export function millis(name: string, duration: Duration): number {
 /** Like `millis`, but accepts `Infinity` and `undefined`. */
 export function timeLimit(name: string, duration: Duration | undefined): number | undefined {
   return duration === Infinity || duration === undefined ? duration : millis(name, duration);
+}
+
+/** The API takes 0 for "never", but a computed 0 means that no time is left. */
+function lifetime(name: string, duration: Duration): string {
+  if (duration === Infinity) return "0ms";
+  const value = millis(name, duration);
+  if (!value) throw new TypeError(`${name} must be positive; skip the call if no time is left, or pass Infinity`);
+  return `${Math.ceil(value)}ms`;
 }
 
 export function segment(name: string): string {
@@ -41,6 +49,7 @@ export function members(options: object, keepNull = false): Record<string, unkno
   for (const [name, value] of Object.entries(requireOptions(options))) {
     if (value === undefined || (value === null && !keepNull)) continue;
     if (value === null) result[name] = null;
+    else if (name === "ttl" || name === "lease") result[name] = lifetime(name, value);
     else if (DURATIONS.test(name)) result[name] = `${Math.ceil(millis(name, value))}ms`;
     else if (Number.isNaN(value)) throw new TypeError(`${name} must not be NaN`);
     else result[name] = /^(group)?rate$/i.test(name) ? members(value, keepNull) : value;

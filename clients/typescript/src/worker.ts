@@ -34,6 +34,8 @@ export interface Source {
   readonly path: string;
   /** Called before each receive. */
   prepare?(callbacks: Callbacks): Promise<void>;
+  /** Called with the number of publications that the queue has missed, if any. */
+  onSkipped?(count: string): void;
   /** Called when the queue does not exist. */
   onMissing?(): void;
   /** Called when the worker has stopped. */
@@ -182,19 +184,24 @@ export class Worker extends Activity {
       wait,
       lane: "unlimited",
     };
-    const { outcomes, messages } = await (persistent
-      ? this.#repeatUntilDefinite(request)
-      : this.context.transport.json<Settled>(request));
+    const { outcomes, messages } = await (persistent ? this.#repeatUntilDefinite(request) : this.#post(request));
     const rest = done.splice(0).filter((_, index) => !["done", "already"].includes(outcomes?.[index]?.outcome ?? ""));
     if (rest.length) void this.#acknowledgeAgain(rest);
     return messages ?? [];
+  }
+
+  async #post(request: Request): Promise<Settled> {
+    const { content, header } = await this.context.transport.send(request);
+    const skipped = header("Holdfast-Skipped");
+    if (skipped) this.source.onSkipped?.(skipped);
+    return (content.data.length ? content.json() : {}) as Settled;
   }
 
   /** Only the same key returns the messages of a lost response. Otherwise, each would count a failure. */
   async #repeatUntilDefinite(request: Request): Promise<Settled> {
     for (;;) {
       try {
-        return await this.context.transport.json<Settled>(request);
+        return await this.#post(request);
       } catch (error) {
         if (!(error instanceof OutcomeUnknownError) || this.stopping.aborted) throw error;
         this.context.config.warn(`cannot receive from ${this.source.path}`, error);
@@ -232,7 +239,7 @@ export class Worker extends Activity {
     this.#idleHandlers--;
     this.#running.add(delivery);
     const { handler, callbacks } = this;
-    const isolated: Handler = (message) => callbacks.run(() => handler(message));
+    const isolated: Handler = (message) => callbacks.run("the handler", () => handler(message));
     // A crash counts only against reported deliveries, so that it buries none that merely waited.
     const reported = this.prefetch > 0 && delivery.row.attempt > 1;
     if (await delivery.process(isolated, this.handlerTimeout, this.stopping, reported)) {

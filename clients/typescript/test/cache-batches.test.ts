@@ -23,7 +23,7 @@ test("the options of an entry override those of its batch", async () => {
   node.respond = () => ({ items: [] });
   const entries = [
     { key: "a", value: 1 },
-    { key: "b", value: 1, ttl: 0, tags: [] },
+    { key: "b", value: 1, ttl: Infinity, tags: [] },
   ];
   await node.client.cache("c").setMany(entries, { ttl: "1s", tags: ["t"] });
   const { items } = JSON.parse(node.requests[0]?.body ?? "");

@@ -3,7 +3,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { once } from "node:events";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
-import { never, StubNode, until } from "./stub-node.js";
+import { never, Reply, StubNode, until } from "./stub-node.js";
 
 const LIMIT = { timeout: 120_000 };
 
@@ -17,6 +17,19 @@ test("a generator is refused, and its message is not acknowledged", async () => 
   await node.client.queue("q").consume(() => generator());
   await until(() => node.seen(/fail/).length);
   assert.deepEqual(node.acks, []);
+});
+
+test("work that a callback only returns is refused", async () => {
+  await using node = await StubNode.start();
+  const lease = new Reply('{"code":"entry-unknown"}', { "Fill-Lease": "1.1.1; ttl=10" }, 404);
+  node.respond = ({ line }) => (line.startsWith("GET caches") ? lease : undefined);
+  const results = { lastValueFrom: { "@@observable": () => {} }, "Promise.all": [Promise.resolve()] };
+  for (const [remedy, result] of Object.entries(results)) {
+    const work = () => result;
+    await assert.rejects(node.client.withLock("a", {}, work), new RegExp(remedy));
+    await assert.rejects(node.client.cache("c").getOrLoad("k", work), new RegExp(remedy));
+  }
+  await node.client.withLock("a", {}, () => ({ subscribe() {} }));
 });
 
 test("timers run between the blocking handlers of one receive", async () => {

@@ -152,9 +152,9 @@ test("an empty, blank or missing filter is refused, selects nothing, or causes a
     (reason) => queue.redrive({ reason }),
     (ids) => queue.redrive({ ids }),
   ];
-  const empty = ["", " ", "\n", [], null];
+  const empty = ["", " ", "\n", [], null, undefined];
   for (const operation of [...required, ...optional]) {
-    for (const value of required.includes(operation) ? [...empty, undefined] : empty) {
+    for (const value of empty) {
       await operation(value as never).catch((error) => {
         if (!(error instanceof TypeError || (error.status >= 400 && error.status < 500))) throw error;
       });
@@ -164,9 +164,4 @@ test("an empty, blank or missing filter is refused, selects nothing, or causes a
     assert.deepEqual([ready, dead, runnable, (await queue.schedules()).length], [2, 2, 2, 1], String(operation));
     assert.deepEqual(entries, [1, 1], String(operation));
   }
-  warnings.length = 0;
-  await queue.redrive();
-  for (const operation of optional) await operation(undefined as never);
-  const named = warnings.map((text) => text.split(" ")[0]);
-  assert.deepEqual(named, ["states", "olderThan", "states", "olderThan", "group", "reason", "ids"]);
 });

@@ -23,8 +23,8 @@ test("with cacheTimeout, loads bypass a cache and its other calls fail at once u
   await using node = await StubNode.start({ cacheTimeout: "3s" });
   node.respond = ({ line }) => (line.includes("caches/down") ? problem(503, "no-leader") : undefined);
   const cache = node.client.cache("down");
-  assert.equal(await cache.getOrLoad("k", () => new Date(0)), "1970-01-01T00:00:00.000Z");
-  await assert.rejects(cache.delete("k"), /not sent/);
+  assert.equal(await cache.getOrLoad("k", () => new URL("http://a")), "http://a/");
+  await assert.rejects(cache.set("k", 1), /not sent/);
   assert.ok(await node.client.cache("other").delete("k"));
   node.respond = () => "cached";
   for (let tries = 0; (await cache.getOrLoad("k", () => "loaded")) === "loaded"; tries++) {
@@ -84,9 +84,3 @@ for (const keys of ["aa", "aaa", "aba"]) {
     assert.equal(await get(keys), "innermost");
   });
 }
-
-test("a lease of zero causes a warning", async () => {
-  await using node = await StubNode.start();
-  await using _ = await node.client.lock("job", { lease: 0 });
-  assert.match(node.warnings.join(), /never expires/);
-});

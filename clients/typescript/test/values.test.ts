@@ -8,11 +8,11 @@ test("a value that JSON would lose is refused at any depth, alone and in a batch
   await using node = await StubNode.start();
   const queue = node.client.queue("q");
   const lossy = [
-    ...[NaN, Infinity, 1n, undefined, Symbol(), () => {}, new Date(NaN), /a/, [1].values(), Promise.resolve(1)],
+    ...[NaN, Infinity, 1n, undefined, Symbol(), () => {}, new Date(0), /a/, [1].values(), Promise.resolve(1)],
     ...[new Set([1]), runInNewContext("new Map()"), new URLSearchParams("a=1"), new Response("a"), new Blob(["a"])],
     Object.assign(new Error("a"), { code: 1 }),
   ];
-  for (const body of [...lossy, ...lossy.map((value) => ({ a: [value] })), { a: new Uint8Array(1) }, "a\ud800"]) {
+  for (const body of [...lossy, ...lossy.map((value) => ({ a: [value] })), { a: Buffer.alloc(1) }, "a\ud800"]) {
     await assert.rejects(queue.send(body), TypeError);
     await assert.rejects(queue.sendAll([{ body: 1 }, { body }]), TypeError);
     await assert.rejects(node.client.cache("c").set("k", body), TypeError);
@@ -22,16 +22,15 @@ test("a value that JSON would lose is refused at any depth, alone and in a batch
   assert.deepEqual(node.requests, []);
 });
 
-test("instances, absent properties and dates are sent as JSON, the dates with one warning", async () => {
+test("instances and absent properties are sent as JSON", async () => {
   await using node = await StubNode.start();
   class Order {
     note = undefined;
-    at = new Date(0);
+    at = 1;
     total = () => 1;
   }
   for (const order of [new Order(), new Order()]) await node.client.queue("q").send(order);
-  assert.equal(node.requests[0]?.body, '{"at":"1970-01-01T00:00:00.000Z"}');
-  assert.equal(node.warnings.length, 1);
+  assert.equal(node.requests[0]?.body, '{"at":1}');
 });
 
 test("bytes are copied when the call is made", async () => {
@@ -102,7 +101,7 @@ test("a serializer whose result would not be decoded is refused", async () => {
   await assert.rejects(node.client.queue("q").send(1), /media type of its own/);
 });
 
-test("an instance whose state JSON cannot see causes a warning", async () => {
+test("an instance whose state JSON cannot see is refused", async () => {
   await using node = await StubNode.start();
   class Money {
     readonly #cents = 5;
@@ -110,10 +109,8 @@ test("an instance whose state JSON cannot see causes a warning", async () => {
       return this.#cents;
     }
   }
-  await node.client.queue("q").send([{}, [], Object.create(null), new Date(0)]);
-  assert.equal(node.warnings.length, 1);
-  await node.client.queue("q").send({ price: new Money() });
-  assert.match(`${node.warnings[1]}`, /private fields/);
+  await node.client.queue("q").send([{}, [], Object.create(null)]);
+  await assert.rejects(node.client.queue("q").send({ price: new Money() }), /private fields/);
 });
 
 test("a CloudEvent with long options is not sent as a batch", async () => {

@@ -20,8 +20,6 @@ _REPEATED = ("session-gone", "wait-timeout", "grant-unclaimed", "ticket-unknown"
 
 async def acquire(process: Process, primitive: Primitive, name: str, wait: Duration | None, options: Json) -> Claim:
     segment(name)
-    if options.get("lease") == "0ms":
-        log.warning("a lease of 0 never expires; pass a positive lease for %s, or omit it", name)
     limit = seconds_or_unlimited("wait", wait)
     deadline = monotonic() + limit
     outage = None

@@ -276,7 +276,7 @@ class Topic(_Wrapper[AsyncTopic]):
         handler_timeout: Duration | None = None,
         on_gap: Callable[[], object] | None = None,
     ) -> Worker:
-        """Starts a worker on a temporary queue. If the queue is lost, subscribes again and calls `on_gap`."""
+        """Starts a worker on a temporary queue. Calls `on_gap` if that has skipped messages, or was lost."""
         run: ThreadCallback[Message] = ThreadCallback(handler)
         return Worker(
             _run(
@@ -320,7 +320,10 @@ class Cache(_Wrapper[AsyncCache]):
         if_version: int | None = None,
         guard: GrantState | None = None,
     ) -> bool:
-        """Stores a value. Returns False if `if_absent` or `if_version` prevented that."""
+        """Stores a value. Returns False if `if_absent` or `if_version` prevented that.
+
+        `ttl` must be positive; with `math.inf`, the entry does not expire.
+        """
         content = self._inner._context.encode(value)
         return block(
             self._inner.set(key, content, ttl=ttl, tags=tags, if_absent=if_absent, if_version=if_version, guard=guard)

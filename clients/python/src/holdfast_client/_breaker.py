@@ -3,6 +3,7 @@
 import asyncio
 from dataclasses import replace
 
+from ._deletions import PendingDeletions
 from ._direct import DirectReader
 from ._errors import OUTAGES, HoldfastError, UnavailableError
 from ._http import Response
@@ -18,21 +19,26 @@ class CacheBreaker:
         self._transport = transport
         self._outages: dict[str, HoldfastError] = {}
         self._direct = DirectReader(transport)
+        self.deletions = PendingDeletions(self.send)
 
     def read_directly(self, request: Request) -> Response | None:
         """Blocks the calling thread. Returns None if the request must be passed to `send`."""
-        return None if request.path.split("/")[1] in self._outages else self._direct.read(request)
+        cache = request.path.split("/")[1]
+        if cache in self._outages or self.deletions.affects(cache, request.entries):
+            return None
+        return self._direct.read(request)
 
     def close(self) -> None:
         self._direct.close()
 
     async def send(self, request: Request) -> Response:
-        if (timeout := self._transport.config.cache_timeout) is None:
-            return await self._transport.send(request)
         cache = request.path.split("/")[1]
         if (outage := self._outages.get(cache)) and not self._transport.closed:
             message = f"the cache {cache} is unavailable, so the request was not sent: {outage}"
             raise UnavailableError(message, "unavailable")
+        await self.deletions.complete(cache, request.entries)
+        if (timeout := self._transport.config.cache_timeout) is None:
+            return await self._transport.send(request)
         request.timeout = min(request.timeout, timeout)
         try:
             return await self._transport.send(request)

@@ -2,13 +2,14 @@ import asyncio
 import json
 import math
 import re
-from collections.abc import AsyncGenerator, Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import AsyncGenerator, Awaitable, Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from time import monotonic
 from typing import Any, Literal, TypedDict, Unpack
 
 from ._context import FAREWELL_SECONDS, Context
+from ._deletions import Kind
 from ._entries import (
     MISSES,
     BatchRead,
@@ -20,16 +21,17 @@ from ._entries import (
     entry_path,
     oversized,
     put_batches,
+    stored_key,
     stored_keys,
 )
 from ._errors import OUTAGES, BatchError, HoldfastError, from_problem
 from ._fill_polls import Follower
 from ._grants import GrantState, fence
 from ._http import Response
-from ._runtime import Resource, log, on_private_loop, spawn
+from ._runtime import Coro, Resource, T, log, on_private_loop, spawn
 from ._session import RETRY_SECONDS
 from ._transport import Lane, Request
-from ._values import Content, Duration, Json, decoded_by, members, merge_patch, segment
+from ._values import Content, Duration, Json, as_text, decoded_by, members, merge_patch, segment
 
 _FILL_WAIT_SECONDS = 5
 _LONG_WAIT_SECONDS = 20
@@ -162,10 +164,14 @@ class FillLease(Load):
 
 class AsyncCache:
     def __init__(self, context: Context, name: str) -> None:
-        self._context, self._path = context, f"caches/{segment(name)}"
+        self._context, self._segment = context, segment(name)
+        self._path = f"caches/{self._segment}"
 
     async def create(self, **settings: Unpack[CacheSettings]) -> bool:
-        """Creates the cache unless it exists, and returns whether it did."""
+        """Creates the cache unless it exists, and returns whether it did.
+
+        An existing cache keeps its settings, and is refused if it could lose entries that this one would not.
+        """
         return await self._context.create(self._path, members(**settings))
 
     async def define(self, **settings: Unpack[CacheSettings]) -> None:
@@ -192,7 +198,8 @@ class AsyncCache:
         query: Json = {"prefix": prefix, "limit": _PAGE_MAX}
         keys: list[str] = []
         while True:
-            page = (await _send(self._context, Request("GET", f"{self._path}/entries", query=query))).json()
+            request = Request("GET", f"{self._path}/entries", query=query, entries=None)
+            page = (await _send(self._context, request)).json()
             keys += [row["key"] for row in page["keys"] if row["state"] == "present"]
             if not page.get("cursor"):
                 return keys
@@ -209,7 +216,10 @@ class AsyncCache:
         if_version: int | None = None,
         guard: GrantState | None = None,
     ) -> bool:
-        """Stores a value. Returns False if `if_absent` or `if_version` prevented that."""
+        """Stores a value. Returns False if `if_absent` or `if_version` prevented that.
+
+        `ttl` must be positive; with `math.inf`, the entry does not expire.
+        """
         request = self._write(key, ttl, tags)
         request.body = self._context.encode(value)
         if if_absent:
@@ -232,26 +242,39 @@ class AsyncCache:
             raise error from cause
 
     async def delete(self, key: str, *, if_version: int | None = None, guard: GrantState | None = None) -> bool:
-        """Deletes the entry, if any. Returns False if `if_version` prevented that."""
-        return await self._change(Request("DELETE", self._at(key)), if_version, guard)
+        """Deletes the entry, if any. Returns False if `if_version` prevented that.
+
+        Without a condition, the client repeats a deletion that fails in an outage.
+        """
+        request, stored = Request("DELETE", self._at(key)), [stored_key(key)]
+        if if_version is None and guard is None:
+            return await self._track("keys", stored, lambda: self._change(request, None, None))
+        request.entries = stored
+        return await self._change(request, if_version, guard)
 
     async def remove(self, key: str) -> bool:
         """Deletes the entry, and returns whether it existed. If it did not, that takes a second request."""
-        existed = await self._change(Request("DELETE", self._at(key), headers=_IF_PRESENT), None, None)
+        request = Request("DELETE", self._at(key), headers=_IF_PRESENT)
+        existed = await self._track("keys", [stored_key(key)], lambda: self._change(request, None, None))
         if not existed:
             await self.delete(key)  # a refused delete does not void a running load
         return existed
 
     async def delete_many(self, keys: Iterable[str]) -> None:
         """Deletes the entries, if any, independently of each other."""
-        if refused := await self._change_all("batch-delete", delete_batches(keys)):
-            raise next(iter(refused.values()))
+        stored = dict.fromkeys(stored_keys(keys).values())
+
+        async def delete() -> None:
+            if refused := await self._change_all("batch-delete", delete_batches(stored)):
+                raise next(iter(refused.values()))
+
+        await self._track("keys", stored, delete)
 
     async def delete_prefix(self, prefix: str) -> int:
         """Deletes the entries with a prefix, and returns their number. Entries that are being loaded may remain."""
         deleted, more = 0, True
         while more:
-            request = Request("DELETE", f"{self._path}/entries", query={"prefix": prefix})
+            request = Request("DELETE", f"{self._path}/entries", query={"prefix": as_text("prefix", prefix)})
             result = (await _send(self._context, request)).json()
             deleted, more = deleted + result["deleted"], result["more"]
         return deleted
@@ -263,18 +286,21 @@ class AsyncCache:
     async def increment(self, key: str, by: int = 1, *, ttl: Duration | None = None) -> int:
         """Adds to a counter atomically, and returns its value. `ttl` applies to a new counter."""
         request = Request("POST", f"{self._at(key)}/increment", {"by": by}, query=members(ttl=ttl))
+        request.entries = [stored_key(key)]
         return int((await _send(self._context, request)).json()["value"])
 
     async def increment_existing(self, key: str, by: int = 1) -> int | None:
         """Like `increment`, but returns None instead of creating a counter."""
         path = f"{self._at(key)}/increment"
         request = Request("POST", path, {"by": by}, headers=_IF_PRESENT, accept=("version-differs",))
+        request.entries = [stored_key(key)]
         response = await _send(self._context, request)
         return int(response.json()["value"]) if response.status < 300 else None
 
     async def purge(self, *tags: str) -> None:
         """Deletes all entries that have one of the tags."""
-        await _send(self._context, Request("POST", f"{self._path}/purge", {"tags": tags}))
+        request = Request("POST", f"{self._path}/purge", {"tags": checked_tags(tags)})
+        await self._track("tags", tags, lambda: _send(self._context, request))
 
     async def get_or_load(
         self, key: str, load: Callable[[], Awaitable[object]], *, ttl: Duration | None = None, tags: Sequence[str] = ()
@@ -339,6 +365,7 @@ class AsyncCache:
     async def _look_up(self, write: Request, wait: int, lane: Lane) -> Response | None:
         """Returns None if the entry is missing and another caller has its lease."""
         request = Request("GET", write.path, headers={"Prefer": f"wait={wait}"}, accept=MISSES, wait=wait, lane=lane)
+        request.entries = write.entries
         response = await _send(self._context, request)
         if response.status < 300 or "fill-lease" in response.headers or response.json()["code"] == "entry-absent":
             return response
@@ -356,12 +383,16 @@ class AsyncCache:
         return entry_path(self._path, key)
 
     def _read(self, key: str) -> Request:
-        return Request("GET", self._at(key), accept=MISSES)
+        return Request("GET", self._at(key), accept=MISSES, entries=[stored_key(key)])
 
     def _write(self, key: str, ttl: Duration | None, tags: Sequence[str]) -> Request:
         tags = checked_tags(tags)
         headers = {"Cache-Tag": " ".join(json.dumps(tag, ensure_ascii=False) for tag in tags)} if tags else {}
-        return Request("PUT", self._at(key), query=members(ttl=ttl), headers=headers)
+        return Request("PUT", self._at(key), query=members(ttl=ttl), headers=headers, entries=[stored_key(key)])
+
+    @on_private_loop
+    async def _track(self, kind: Kind, names: Collection[str], delete: Callable[[], Coro[T]]) -> T:
+        return await self._context.process.caches.deletions.track(self._segment, kind, names, delete())
 
     async def _change(self, request: Request, version: int | None, guard: GrantState | None) -> bool:
         condition = {} if version is None else {"If-Match": f'"{version}"'}
@@ -373,6 +404,7 @@ class AsyncCache:
         refused: dict[str, HoldfastError] = {}
         for items in batches:
             request = Request("POST", f"{self._path}/entries/{action}", {"items": items})
+            request.entries = [item["key"] for item in items if "value" in item]
             try:
                 results = (await _send(self._context, request)).json()["items"]
                 refused |= {row["key"]: from_problem(row["status"], row) for row in results if row["status"] >= 300}

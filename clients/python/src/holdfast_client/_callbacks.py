@@ -1,6 +1,7 @@
 """Runs the application's handlers and listeners for the private loop."""
 
 import asyncio
+import concurrent.futures
 import contextvars
 import inspect
 from abc import ABC, abstractmethod
@@ -57,7 +58,7 @@ class ThreadCallback(Callback[T]):
                 raise RuntimeError(f"{self._function!r} raised {error!r}") from error
             if inspect.isawaitable(result):
                 raise TypeError(f"{self._function!r} returned an awaitable; async functions need AsyncHoldfast")
-            _reject_deferred(self._function, result)
+            _reject_unfinished(self._function, result)
 
 
 class _LoopCallback(Callback[T]):
@@ -88,7 +89,7 @@ class _LoopCallback(Callback[T]):
 
     async def _invoke(self, argument: T, scope: AbstractContextManager[object]) -> None:
         with scope:
-            _reject_deferred(self._function, await self._function(argument))
+            _reject_unfinished(self._function, await self._function(argument))
 
 
 def on_current_loop(function: Callable[[T], Awaitable[object]]) -> Callback[T]:
@@ -129,3 +130,10 @@ def _reject_generator(function: object) -> None:
 def _reject_deferred(function: object, result: object) -> None:
     if inspect.isgenerator(result) or inspect.isasyncgen(result) or inspect.iscoroutine(result):
         raise TypeError(f"{function!r} returned {result!r} without running it; remove the yield, or add an await")
+
+
+def _reject_unfinished(function: object, result: object) -> None:
+    """Unlike a listener, a handler or a term's work must have ended when it returns."""
+    _reject_deferred(function, result)
+    if inspect.isawaitable(result) or isinstance(result, concurrent.futures.Future | map):
+        raise TypeError(f"{function!r} returned {result!r}, whose work may not have ended; wait for its result")

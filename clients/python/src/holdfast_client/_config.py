@@ -93,7 +93,7 @@ def _tls_context(option: object, urls: list[str]) -> ssl.SSLContext:
     if option:
         raise TypeError(f"tls must be an ssl.SSLContext, the path of an authority or True, but is {option!r}")
     if option is False:
-        log.warning("tls=False does not disable TLS or its verification; use http:// addresses, or pass a context")
+        raise ValueError("tls=False cannot disable TLS or its verification; use http:// addresses, or pass a context")
     return _trusting("HOLDFAST_CA", os.environ.get("HOLDFAST_CA") or None)
 
 

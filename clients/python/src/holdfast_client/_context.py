@@ -16,10 +16,11 @@ from weakref import WeakValueDictionary, finalize
 from ._breaker import CacheBreaker
 from ._callbacks import LOOP_CHECK_SECONDS, Callback
 from ._config import Config
-from ._errors import OUTAGES, ClosedError, HoldfastError, closed_error
+from ._errors import OUTAGES, ClosedError, HoldfastError, OutcomeUnknownError, closed_error
 from ._fill_polls import FillPolls
+from ._http import Response
 from ._runtime import Call, Resource, T, log, on_private_loop, private_loop, spawn, wait_for
-from ._session import Session
+from ._session import RETRY_SECONDS, Session
 from ._transport import Lane, Request, Transport
 from ._values import Content, Duration, Json, encode, members, seconds
 
@@ -141,9 +142,22 @@ class Context:
     async def json(self, request: Request) -> Json:
         return await self.process.transport.json(request)
 
+    @on_private_loop
+    async def send(self, request: Request) -> Response:
+        return await self.process.transport.send(request)
+
     async def create(self, path: str, settings: Json) -> bool:
-        request = Request("PUT", path, settings, headers={"If-None-Match": "*"}, accept=("version-differs",))
-        return "code" not in await self.define(request)
+        """Returns once a subscription gets all further publications."""
+        headers = {"If-None-Match": "*", "Prefer": "declare"}
+        created, deadline = False, monotonic() + self.config.timeout
+        while True:
+            response = await self.send(Request("PUT", path, settings, headers=headers, accept=("version-differs",)))
+            created |= response.status == 201
+            if not (log_warnings(path, response.json()).get("pendingShards") and "topic" in settings):
+                return created
+            if monotonic() >= deadline:
+                raise OutcomeUnknownError(f"{path} was defined, but its data group is unavailable", "outcome-unknown")
+            await asyncio.sleep(RETRY_SECONDS)
 
     async def define(self, request: Request) -> Json:
         return log_warnings(request.path, await self.json(request))

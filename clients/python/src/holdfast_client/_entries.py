@@ -87,8 +87,8 @@ def put_batches(contents: dict[str, Content], ttl: Duration | None, tags: Sequen
     return batches(items, _BATCH_MAX)
 
 
-def delete_batches(keys: Iterable[str]) -> list[list[Json]]:
-    items = [{"key": key} for key in dict.fromkeys(stored_keys(keys).values())]
+def delete_batches(stored: Iterable[str]) -> list[list[Json]]:
+    items = [{"key": key} for key in stored]
     return [items[at : at + _BATCH_MAX] for at in range(0, len(items), _BATCH_MAX)]
 
 
@@ -104,7 +104,7 @@ class BatchRead:
     def requests(self) -> Iterator[Request]:
         while self._pending:
             keys, self._pending = self._pending[:_BATCH_MAX], self._pending[_BATCH_MAX:]
-            yield Request("POST", self._path, {"keys": keys, "base64": True}, read_only=True)
+            yield Request("POST", self._path, {"keys": keys, "base64": True}, read_only=True, entries=keys)
 
     def add(self, response: Response) -> None:
         for item in response.json()["items"]:

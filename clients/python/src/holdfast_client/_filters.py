@@ -3,7 +3,7 @@
 import functools
 from collections.abc import Callable
 
-from ._runtime import Coro, P, T, log
+from ._runtime import Coro, P, T
 
 _FILTERS = ("states", "older_than", "group", "reason", "ids")
 
@@ -17,9 +17,7 @@ def checking_filters(method: Callable[P, Coro[T]]) -> Callable[P, Coro[T]]:
             raise ValueError("reason must not be empty, because every text has that prefix; omit it to redrive all")
         for name in _FILTERS:
             if name in kwargs and kwargs[name] is None:
-                log.warning(
-                    "%s is None, so it does not restrict %s; omit it if that is intended", name, method.__name__
-                )
+                raise TypeError(f"{name} must not be None; omit it to call {method.__name__} without this filter")
         return await method(*args, **kwargs)
 
     return call

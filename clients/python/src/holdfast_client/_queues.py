@@ -33,6 +33,9 @@ _TARGET_LENGTH_MAX = 2048
 _PURGE_SECONDS = 5
 """How long a node may work on one request of a purge."""
 
+_SKIP_REPORT_SECONDS = 5
+"""A subscription that stays full must not make its listener reload the state for each message."""
+
 AsyncHandler: TypeAlias = Callable[[Message], Awaitable[object]]
 
 
@@ -151,7 +154,11 @@ class AsyncQueue(_Destination):
         super().__init__(context, "queues", name)
 
     async def create(self, **settings: Unpack[QueueSettings]) -> bool:
-        """Creates the queue unless it exists, and returns whether it did. With `topic`, it is a subscription."""
+        """Creates the queue unless it exists, and returns whether it did. With `topic`, it is a subscription.
+
+        An existing queue gets the missing patterns, and is refused if it could lose or reorder messages that this one
+        would not.
+        """
         return await self._context.create(self._path, members(**settings))
 
     async def define(self, **settings: Unpack[QueueSettings]) -> None:
@@ -385,7 +392,7 @@ class AsyncTopic(_Destination):
         handler_timeout: Duration | None = None,
         on_gap: Callable[[], object] | None = None,
     ) -> Opening[AsyncWorker]:
-        """Starts a worker on a temporary queue. If the queue is lost, subscribes again and calls `on_gap`."""
+        """Starts a worker on a temporary queue. Calls `on_gap` if that has skipped messages, or was lost."""
         settings = {"topic": self._name, "match": [match] if isinstance(match, str) else list(match)}
         source = _TemporaryQueue(self._context, self._name, settings, as_listener(on_gap) if on_gap else None)
         return Opening(
@@ -399,6 +406,8 @@ class _TemporaryQueue(Source):
         self._context, self._settings, self._on_gap = context, settings, on_gap
         self._session: Session | None = None
         self._exists = self._existed = False
+        self._skipped = self._reported_skipped = ""
+        self._next_skip_report = 0.0
         self._turn = asyncio.Lock()
 
     async def prepare(self) -> None:
@@ -407,17 +416,29 @@ class _TemporaryQueue(Source):
             if session is not self._session:
                 self._session, self._exists = session, False
                 self.path = f"queues/{segment(self.name)}.tmp-{uuid.uuid4().hex[:16]}"
-            if self._exists:
-                return
-            queue = await session.send(Request("PUT", self.path, {**self._settings, "session": session.id}))
-            log_warnings(self.path, queue)
-            if queue.get("pendingShards"):
-                raise UnavailableError(f"the data group of the topic {self.name} is unavailable", "unavailable")
-            if self._existed:
-                log.warning("subscribed to %s again; messages may have been missed", self.name)
-                if self._on_gap:
-                    self._on_gap()
-            self._exists = self._existed = True
+            if not self._exists:
+                await self._create(session)
+            if self._skipped != self._reported_skipped and monotonic() >= self._next_skip_report:
+                self._reported_skipped, self._next_skip_report = self._skipped, monotonic() + _SKIP_REPORT_SECONDS
+                self._report_gap("has skipped messages, because it was full or paused")
+
+    async def _create(self, session: Session) -> None:
+        queue = await session.send(Request("PUT", self.path, {**self._settings, "session": session.id}))
+        log_warnings(self.path, queue)
+        if queue.get("pendingShards"):
+            raise UnavailableError(f"the data group of the topic {self.name} is unavailable", "unavailable")
+        if self._existed:
+            self._report_gap("was renewed; messages may have been missed")
+        self._exists = self._existed = True
+        self._skipped = self._reported_skipped = ""
+
+    def _report_gap(self, event: str) -> None:
+        log.warning("the subscription to %s %s", self.name, event)
+        if self._on_gap:
+            self._on_gap()
+
+    def on_skipped(self, count: str) -> None:
+        self._skipped = count
 
     def on_missing(self) -> None:
         self._exists = False

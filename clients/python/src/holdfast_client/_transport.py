@@ -7,7 +7,7 @@ import re
 import ssl
 import sys
 import uuid
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable, Collection, Mapping
 from contextlib import suppress
 from dataclasses import KW_ONLY, dataclass, field
 from enum import Enum, auto
@@ -79,6 +79,8 @@ class Request:
     outlives_client: bool = False
     read_only: bool = False
     """Whether it changes nothing, although it is no GET."""
+    entries: Collection[str] | None = ()
+    """The stored keys of the cache entries that it reads or writes; None for all."""
     key: str = field(default_factory=lambda: uuid.uuid4().hex)
     sent: float = 0
     """When it was first admitted, or 0."""

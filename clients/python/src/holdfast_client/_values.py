@@ -1,6 +1,5 @@
 """Converts names, durations, options and bodies to and from their form in the HTTP API."""
 
-import functools
 import json
 import math
 import re
@@ -10,8 +9,6 @@ from datetime import timedelta
 from typing import Any, Protocol, TypeAlias, TypeVar
 from urllib.parse import quote
 
-from ._runtime import log
-
 Duration: TypeAlias = float | timedelta
 """A number is in seconds."""
 
@@ -20,7 +17,7 @@ Json: TypeAlias = dict[str, Any]
 _RAW_TYPES = ("", "text/plain", "application/octet-stream")
 
 _DURATIONS = re.compile(
-    "backoff(_max)?|claim|deduplication|(lock_)?delay|keep_dead|lease|min_hold|per|stale_.+|(negative_)?ttl"
+    "backoff(_max)?|claim|deduplication|(lock_)?delay|keep_dead|min_hold|negative_ttl|per|stale_.+"
     "|catch_up|every|for|older_than|visibility|wait"
 )
 
@@ -97,21 +94,15 @@ def _media_type(content: Content) -> str:
 
 
 def _check_keys(value: object) -> None:
-    """JSON converts keys to strings. That is merely risky, unless two keys become equal."""
+    """JSON would convert other keys to strings, under which the reader would not find their values."""
     if isinstance(value, dict):
-        if converted := [key for key in value if not isinstance(key, str)]:
-            if any(json.dumps(key) in value for key in converted):
-                raise ValueError("two keys of a dict are equal in JSON, so a value would be lost; use only str keys")
-            _warn_of_keys(type(converted[0]).__name__)
+        for key in value:
+            if not isinstance(key, str):
+                raise TypeError(f"the keys of a dict must be str, not {key!r}; convert them, or pass a serializer")
         value = list(value.values())
     if isinstance(value, list | tuple):
         for item in value:
             _check_keys(item)
-
-
-@functools.cache
-def _warn_of_keys(type_name: str) -> None:
-    log.warning("dict keys of type %s are read back as str; use str keys, or pass a serializer", type_name)
 
 
 def as_text(name: str, value: object) -> str:
@@ -172,10 +163,25 @@ def _members(options: Mapping[str, Any], *, keep_none: bool) -> Json:
         if value is None:
             if not keep_none:
                 continue
+        elif name in ("ttl", "lease"):
+            value = _lifetime(name, value)
         elif _DURATIONS.fullmatch(name):
-            millis = seconds(name, value) * 1000
-            value = f"{max(1, round(millis)) if millis else 0}ms"  # zero can mean "unlimited"
+            value = _duration(name, value)
         elif isinstance(value, Mapping):
             value = dict(value) if name == "attributes" else _members(value, keep_none=keep_none)
         result[re.sub("_(.)", lambda match: match[1].upper(), name)] = value
     return result
+
+
+def _duration(name: str, duration: Duration) -> str:
+    millis = seconds(name, duration) * 1000
+    return f"{max(1, round(millis)) if millis else 0}ms"  # zero can mean "unlimited"
+
+
+def _lifetime(name: str, duration: Duration) -> str:
+    """The API takes 0 for "never", but a computed 0 means that no time is left."""
+    if duration == math.inf:
+        return "0ms"
+    if not seconds(name, duration):
+        raise ValueError(f"{name} must be positive; skip the call if no time is left, or pass math.inf")
+    return _duration(name, duration)

@@ -37,6 +37,9 @@ class Source:
     async def prepare(self) -> None:
         """Called before each receive."""
 
+    def on_skipped(self, count: str) -> None:
+        """Called with the number of publications that the queue has missed, if any."""
+
     def on_missing(self) -> None:
         """Called when the queue does not exist."""
 
@@ -173,7 +176,7 @@ class AsyncWorker(Activity):
         prefer = "base64, requeue, prefetch" if self._prefetch and receive else "base64, requeue"
         request.headers, request.retry_headers = {"Prefer": prefer}, {"Prefer": f"{prefer}, retry"}
         request.accept = ("too-many-in-flight",)  # retries would hold up the acknowledgements that end this refusal
-        response = await (self._repeat_until_definite(request) if persistent else self._context.json(request))
+        response = await (self._repeat_until_definite(request) if persistent else self._post(request))
         results = zip(done, response.get("outcomes") or [], strict=True)
         if rest := [delivery for delivery, result in results if result["outcome"] not in ("done", "already")]:
             self._running.update(rest)
@@ -181,11 +184,18 @@ class AsyncWorker(Activity):
         done.clear()
         return response.get("messages") or []
 
+    async def _post(self, request: Request) -> Json:
+        response = await self._context.send(request)
+        if skipped := response.headers.get("holdfast-skipped"):
+            self._source.on_skipped(skipped)
+        result: Json = response.json()
+        return result
+
     async def _repeat_until_definite(self, request: Request) -> Json:
         """Only the same key returns the messages of a lost response. Otherwise, each would count a failure."""
         while True:
             try:
-                return await self._context.json(request)
+                return await self._post(request)
             except OutcomeUnknownError as error:
                 if not self._receiving:
                     raise

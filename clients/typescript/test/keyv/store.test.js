@@ -5,7 +5,7 @@ import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { after, test } from "node:test";
-import { setTimeout as sleep } from "node:timers/promises";
+import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import { Holdfast } from "holdfast-client";
 import { createKeyv, KeyvHoldfast } from "holdfast-client/keyv";
 import { Keyv } from "keyv";
@@ -79,13 +79,84 @@ test("namespaces that overlap as text share nothing, and are cleared separately"
   }
 });
 
-test("a store that two namespaces share refuses to clear", async () => {
+test("two namespaces cannot share a store", () => {
   const store = new KeyvHoldfast(holdfast, CACHE);
-  const [first, second] = ["first", "second"].map((namespace) => new Keyv({ store, namespace }).on("error", () => {}));
-  await second.set("k", 1);
-  await first.clear();
-  assert.equal(await second.get("k"), 1);
-  assert.match(warnings.at(-1), /create one for each Keyv/);
+  new Keyv({ store, namespace: "first" });
+  assert.throws(() => new Keyv({ store, namespace: "second" }), /create a store for each Keyv/);
+});
+
+test("calls that are not awaited keep their order", async () => {
+  const keyv = fresh();
+  const calls = {
+    s: (value) => keyv.set("k", value),
+    d: () => keyv.delete("k"),
+    c: () => keyv.clear(),
+  };
+  for (const sequence of ["sd", "ds", "sc", "sds", "dsd", "ssss", "ssdss", "sscd"]) {
+    for (const gap of [() => {}, setImmediate]) {
+      const results = [];
+      for (const [index, call] of [...sequence].entries()) {
+        results.push(calls[call](index));
+        const pause = gap();
+        if (pause) await pause;
+      }
+      await Promise.all(results);
+      assert.equal(await keyv.get("k"), sequence.endsWith("s") ? sequence.length - 1 : undefined, sequence);
+    }
+  }
+  await keyv.set("k", 1);
+  void keyv.delete("k");
+  assert.equal(await keyv.get("k"), undefined);
+});
+
+test("the writes of a busy key share requests, and do not hold up other keys", async (t) => {
+  const held = [];
+  const respond = (response) => response.writeHead(204, { "Holdfast-Node": "n1" }).end();
+  const url = await startStub((response) =>
+    response.req.url.includes("busy") ? held.push(response) : respond(response),
+  );
+  const client = new Holdfast({ url, ...LONG_TIMEOUTS });
+  t.after(() => client.close());
+  const keyv = createKeyv(client, "c");
+  const writes = [keyv.set("busy", 0)];
+  while (held.length < 1) await sleep(5);
+  for (let value = 1; value < 100; value++) writes.push(keyv.set("busy", value));
+  assert.equal(await keyv.set("other", 1), true);
+  respond(held[0]);
+  while (held.length < 2) await sleep(5);
+  respond(held[1]);
+  assert.deepEqual(await Promise.all(writes), Array(100).fill(true));
+  assert.equal(held.length, 2);
+});
+
+test("the previous values do not return after an outage, however many changes have failed", async (t) => {
+  let isUp = true;
+  const unavailable = { status: 503, headers: { "Holdfast-Node": "n1" } };
+  const client = new Holdfast({
+    cacheTimeout: "6s",
+    onWarning: () => {},
+    fetch: async (...request) => (isUp ? fetch(...request) : new Response("", unavailable)),
+  });
+  t.after(() => client.close());
+  const [few, many] = [randomUUID(), randomUUID()].map((namespace) => ({
+    keyv: createKeyv(client, CACHE, { namespace }),
+    other: fresh({ namespace }),
+  }));
+  const keys = ["deleted", "replaced", "kept"];
+  for (const { other } of [few, many]) await other.setMany(keys.map((key) => ({ key, value: "old" })));
+  isUp = false;
+  await many.keyv.deleteMany(Array.from({ length: 10_000 }, (_, index) => `k${index}`));
+  for (const { keyv } of [few, many]) {
+    assert.deepEqual([await keyv.delete("deleted"), await keyv.set("replaced", "new")], [false, false]);
+  }
+  isUp = true;
+  for (const { keyv, other } of [few, many]) {
+    while ((await other.getMany(["deleted", "replaced"])).some(Boolean)) {
+      assert.deepEqual([await keyv.get("deleted"), await keyv.get("replaced")], [undefined, undefined]);
+      await sleep(50);
+    }
+  }
+  assert.equal(await few.other.get("kept"), "old");
 });
 
 test("a listener of the application does not make a store shared", async () => {

@@ -2,6 +2,7 @@
 
 import functools
 import inspect
+import math
 import operator
 import pickle
 import re
@@ -190,10 +191,10 @@ class HoldfastCache(BaseCache):  # type: ignore[misc]
         return digest(text.encode(errors="surrogatepass")) if _NEEDS_DIGEST.search(text) else text
 
     def _ttl(self, timeout: Any) -> float | None:
-        """Converts a timeout to the client's `ttl`, in which 0 means no expiry. Returns None if it expires at once."""
+        """Converts a timeout to the client's `ttl`. Returns None if it expires at once."""
         limit: float | None = self.default_timeout if timeout is DEFAULT_TIMEOUT else timeout
         if limit is None:
-            return 0
+            return math.inf
         return min(float(limit), LIFETIME_MAX) if float(limit) > 0 else None
 
     def _get(self, stored: str) -> Entry | None:

@@ -22,6 +22,8 @@ import io.holdfast.client.MessageStatus;
 import io.holdfast.client.Permits;
 import io.holdfast.client.Prefetcher;
 import io.holdfast.client.ReceivedMessage;
+import io.holdfast.client.SharedCache;
+import io.holdfast.client.TemporaryQueue;
 import io.holdfast.client.Watch;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -51,6 +53,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -112,11 +115,27 @@ public final class JavaAdapter {
             return fields.get("tags") instanceof List<?> tags ? tags.toArray(String[]::new) : new String[0];
         }
 
+        EntryOptions entryOptions() {
+            var options = EntryOptions.defaults().tags(tags());
+            if (text("ttl").equals("never")) {
+                return options.neverExpires();
+            }
+            return has("ttl") ? options.ttl(time("ttl")) : options;
+        }
+
+        Map<String, ?> settings() {
+            return fields.get("settings") instanceof Map<?, ?> settings
+                    ? settings.entrySet().stream()
+                            .collect(Collectors.toMap(setting -> (String) setting.getKey(), Map.Entry::getValue))
+                    : Map.of("ttl", text("ttl") + "s");
+        }
+
         Content body() {
             if (has("native")) {
                 return switch (text("native")) {
                     case "nan" -> Content.json(Map.of("a", List.of(Double.NaN)));
                     case "opaque" -> Content.json(Map.of("a", List.of(new Object())));
+                    case "converted" -> Content.json(Map.of("a", List.of(Map.of(1, 1))));
                     default -> Content.text("a" + Character.MIN_HIGH_SURROGATE);
                 };
             }
@@ -221,7 +240,7 @@ public final class JavaAdapter {
                 granted(c, client.election(name).tryCampaign(c.text("value"), c.time("wait")), Leadership::term);
             case "held" -> Map.of("held", ((Grant) handles.get(c.text("of"))).isHeld());
             case "create" -> {
-                var settings = Map.of("ttl", c.text("ttl") + "s");
+                var settings = c.settings();
                 yield Map.of(
                         "created",
                         c.text("kind").equals("queue")
@@ -248,7 +267,7 @@ public final class JavaAdapter {
                 yield entry == null ? Map.of() : merged(shown(entry.value()), Map.of("version", "" + entry.version()));
             }
             case "set" -> Map.of("done", caches.set(c));
-            case "delete" -> Map.of("done", client.cache(name).delete(key, c.number("ifVersion", 0)));
+            case "delete" -> Map.of("done", delete(client.cache(name), c));
             case "deletePrefix" -> Map.of("count", client.cache(name).deletePrefix(c.text("prefix")));
             case "increment" -> Map.of("value", "" + client.cache(name).increment(key, c.number("by", 0)));
             case "load" -> caches.load(c, () -> load(c));
@@ -257,6 +276,14 @@ public final class JavaAdapter {
                 yield Map.of();
             }
         };
+    }
+
+    private static boolean delete(SharedCache cache, Call c) {
+        if (c.has("ifVersion")) {
+            return cache.delete(c.text("key"), c.number("ifVersion", 0));
+        }
+        cache.delete(c.text("key"));
+        return true;
     }
 
     private static Map<String, Object> shown(MessageStatus status) {
@@ -295,6 +322,7 @@ public final class JavaAdapter {
             case "watch" -> handles.put(c.text("id"), watch(c, name));
             case "send" -> send(client.queue(name), c);
             case "consume" -> workers.put(c.text("id"), new Worker(client.queue(name), c, this::handle));
+            case "subscribe" -> handles.put(c.text("id"), subscribe(c));
             case "purge" -> client.cache(name).purge(c.tags());
             case "finish" -> tasks.remove(c.text("task")).complete(c);
             case "cancel" -> calls.get(c.text("of")).interrupt();
@@ -308,6 +336,21 @@ public final class JavaAdapter {
             }
             default -> throw new UnsupportedOperationException(c.text("call"));
         }
+    }
+
+    private TemporaryQueue subscribe(Call c) {
+        var queue = client.topic(c.text("name")).subscribeTemporarily(c.text("match"));
+        queue.onGap(() -> emit(Map.of("event", "gap")));
+        Thread.ofPlatform().daemon().start(() -> {
+            try {
+                for (List<ReceivedMessage> done = List.of(); ; done.forEach(this::handle)) {
+                    done = queue.acknowledgeAndReceive(done, 1, Duration.ofSeconds(2));
+                }
+            } catch (InterruptedException | IllegalStateException e) {
+                System.err.println(e);
+            }
+        });
+        return queue;
     }
 
     private static LockOptions lockOptions(Call c) {
@@ -350,7 +393,7 @@ public final class JavaAdapter {
                 message = message.attribute((String) attribute.getKey(), (String) attribute.getValue());
             }
         }
-        return message;
+        return c.has("ttl") ? message.ttl(c.time("ttl")) : message;
     }
 
     private void send(MessageQueue queue, Call c) {
@@ -473,16 +516,14 @@ public final class JavaAdapter {
         }
 
         private Content get(Call c, Callable<Content> loader) throws Exception {
-            var options = EntryOptions.defaults().tags(c.tags());
-            return client.cache(c.text("name"))
-                    .get(c.text("key"), c.has("ttl") ? options.ttl(c.time("ttl")) : options, loader);
+            return client.cache(c.text("name")).get(c.text("key"), c.entryOptions(), loader);
         }
 
         @Override
         public boolean set(Call c) {
             var cache = client.cache(c.text("name"));
             var key = c.text("key");
-            var options = EntryOptions.defaults().tags(c.tags());
+            var options = c.entryOptions();
             if (c.has("ifVersion")) {
                 return cache.replace(key, c.number("ifVersion", 0), c.body(), options);
             }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class ConformanceFilesTest {
 
-    private static final int RULES = 32;
+    private static final int RULES = 38;
 
     @Test
     void everyRuleHasAScenarioAndAnEditThatBreaksIt() throws IOException {

@@ -28,17 +28,21 @@ final class CacheCircuitBreaker {
 
     /** @param key the entry to probe if the request times out */
     Reply send(String cache, String key, Request request, Wait wait) throws InterruptedException {
-        cluster.requireOpen();
-        var outage = outages.get(cache);
-        if (outage != null) {
-            throw new ClusterUnavailableException(
-                    "the cache " + cache + " is unavailable, so the request was not sent; see the cause", outage);
-        }
+        requireAvailable(cache);
         try {
             return cluster.send(request.limit == null ? request.within(limit) : request, wait);
         } catch (ClusterUnavailableException | OutcomeUnknownException e) {
             onTimeout(cache, key, e);
             throw e;
+        }
+    }
+
+    void requireAvailable(String cache) {
+        cluster.requireOpen();
+        var outage = outages.get(cache);
+        if (outage != null) {
+            throw new ClusterUnavailableException(
+                    "the cache " + cache + " is unavailable, so the request was not sent; see the cause", outage);
         }
     }
 

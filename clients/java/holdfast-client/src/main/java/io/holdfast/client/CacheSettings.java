@@ -45,9 +45,14 @@ public final class CacheSettings {
         return new CacheSettings(Settings.NONE);
     }
 
-    /** Sets the default time to live of entries. With zero, the default, they never expire. */
+    /** Sets the default time to live of entries, which must be positive. */
     public CacheSettings ttl(Duration time) {
-        return new CacheSettings(values.with("ttl", time));
+        return new CacheSettings(values.with("ttl", Request.lifetime(time)));
+    }
+
+    /** Lets entries without a time to live of their own never expire, which is the default. */
+    public CacheSettings neverExpires() {
+        return new CacheSettings(values.with("ttl", Duration.ZERO));
     }
 
     /** Sets the size above which entries are evicted. The default is 1 GiB. */

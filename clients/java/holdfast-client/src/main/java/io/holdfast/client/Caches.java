@@ -17,6 +17,7 @@ final class Caches implements AutoCloseable {
             EntryReads readsWithCopies,
             EntryWrites puts,
             EntryWrites deletes,
+            PendingDeletions pendingDeletions,
             FillWaits fillWaits,
             Set<Load> loads,
             CacheViews views) {}
@@ -46,6 +47,7 @@ final class Caches implements AutoCloseable {
                 reads.withCopies(lease),
                 new EntryWrites(requests, background, "batch-put"),
                 new EntryWrites(requests, background, "batch-delete"),
+                new PendingDeletions(requests, background),
                 new FillWaits(requests),
                 ConcurrentHashMap.newKeySet(),
                 new CacheViews(requests, background));

@@ -24,9 +24,14 @@ public final class EntryOptions {
         return DEFAULTS;
     }
 
-    /** Sets how long the entry is fresh. Zero means that it never expires. */
+    /** Sets how long the entry is fresh, which must be positive. */
     public EntryOptions ttl(Duration time) {
-        return new EntryOptions(time, tags);
+        return new EntryOptions(time == null ? null : Request.lifetime(time), tags);
+    }
+
+    /** Keeps the entry fresh indefinitely, whatever the cache's default time to live. */
+    public EntryOptions neverExpires() {
+        return new EntryOptions(Duration.ZERO, tags);
     }
 
     /** Sets the tags by which {@link SharedCache#purge} finds the entry: up to 32, of printable ASCII characters. */

@@ -65,9 +65,14 @@ public final class Message {
         return with("delay", time);
     }
 
-    /** Sets the time to live, counted from when the message can be received. */
+    /** Sets the time to live, counted from when the message can be received. It must be positive. */
     public Message ttl(Duration time) {
-        return with("ttl", time);
+        return with("ttl", Request.lifetime(time));
+    }
+
+    /** Lifts the queue's time to live for this message. If the queue has one, the message gets the maximum of 365 days. */
+    public Message neverExpires() {
+        return with("ttl", Duration.ZERO);
     }
 
     /** Adds an attribute. Consumers see its name in lower case. */

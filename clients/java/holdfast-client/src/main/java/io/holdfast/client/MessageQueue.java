@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
@@ -62,15 +63,20 @@ public final class MessageQueue {
         return queues.get(name, guard);
     }
 
-    /** Creates the queue if it does not exist, and returns whether it did. An existing queue keeps its settings. */
+    /**
+     * Creates the queue if it does not exist, and returns whether it did. An existing queue gets the missing patterns,
+     * and keeps its other settings.
+     *
+     * @throws HoldfastException with the code {@code setting-fixed} or {@code setting-conflict} if the existing queue
+     *     could lose or reorder messages that one with these settings would not
+     */
     public boolean createIfMissing(QueueSettings settings) {
         return createIfMissing(settings.values.members());
     }
 
     /** Like {@link #createIfMissing(QueueSettings)}, with the settings named as in the HTTP API. */
     public boolean createIfMissing(Map<String, ?> settings) {
-        var request = Request.put(Request.path("queues", name), settings).header("If-None-Match", "*");
-        return QueueCreation.logWarnings(cluster.send(request.accepting(412))).status() != 412;
+        return Wait.uninterruptibly(() -> QueueCreation.ensure(cluster, name, settings, Wait.NONE));
     }
 
     /** Creates the queue or replaces its settings. Those not given revert to their defaults, except for the shards. */
@@ -429,6 +435,11 @@ public final class MessageQueue {
 
     private String schedulePath(String schedule) {
         return Request.path("queues", name, "schedules", Utf8.requireValid(schedule));
+    }
+
+    /** Returns how many publications this temporary queue has missed, as a receive last reported. */
+    AtomicLong skipped() {
+        return shared.receives().skipped;
     }
 
     void settle(Settlement settlement) {

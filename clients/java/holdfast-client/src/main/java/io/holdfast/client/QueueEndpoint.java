@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -101,11 +102,11 @@ record QueueEndpoint(ClusterClient cluster, String name, String consumer, Guard 
     }
 
     /** Sends the receiver's acknowledgements, and receives messages. The node waits for them until {@code polling} ends. */
-    List<JsonObject> receive(Receiver receiver, Wait polling, Consumer<ReceiveAttempts> onUncertain)
+    List<JsonObject> receive(Receiver receiver, Wait polling, AtomicLong skipped, Consumer<ReceiveAttempts> onUncertain)
             throws InterruptedException {
         while (true) {
             boolean isLast = polling.remainingNanos() <= POLL_MAX.toNanos();
-            var attempts = new ReceiveAttempts(receiver.isPrefetch(), () -> {
+            var attempts = new ReceiveAttempts(receiver.isPrefetch(), skipped, () -> {
                 var time = polling.remaining(POLL_MAX);
                 var options = receiver.purpose == Receiver.Purpose.PREFETCHING_SINGLE
                         ? Map.of("max", receiver.max, "wait", Request.duration(time), "onePerGroup", true)

@@ -93,9 +93,14 @@ public final class QueueSettings {
         return new QueueSettings(values.with("backoffMax", time));
     }
 
-    /** Sets the time to live of messages. With zero, the default, they never expire. */
+    /** Sets the time to live of messages, which must be positive. */
     public QueueSettings ttl(Duration time) {
-        return new QueueSettings(values.with("ttl", time));
+        return new QueueSettings(values.with("ttl", Request.lifetime(time)));
+    }
+
+    /** Lets messages without a time to live of their own never expire, which is the default. */
+    public QueueSettings neverExpires() {
+        return new QueueSettings(values.with("ttl", Duration.ZERO));
     }
 
     /** Sets the action for expired messages. The default is {@link OnExpiry#DROP}. */

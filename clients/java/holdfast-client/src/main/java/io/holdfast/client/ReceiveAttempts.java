@@ -1,6 +1,7 @@
 package io.holdfast.client;
 
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +18,15 @@ final class ReceiveAttempts {
 
     private final Supplier<Request> requests;
     private final String preferences;
+    private final AtomicLong skipped;
     private @Nullable Request latest;
 
-    /** @param requests builds a new request, which names the wait that remains */
-    ReceiveAttempts(boolean isPrefetch, Supplier<Request> requests) {
+    /**
+     * @param skipped gets the number of publications that the queue has missed
+     * @param requests builds a new request, which names the wait that remains
+     */
+    ReceiveAttempts(boolean isPrefetch, AtomicLong skipped, Supplier<Request> requests) {
+        this.skipped = skipped;
         preferences = isPrefetch ? PREFERENCES + ", prefetch" : PREFERENCES;
         this.requests = requests;
     }
@@ -34,6 +40,10 @@ final class ReceiveAttempts {
             throws InterruptedException {
         try {
             var reply = cluster.poll(this::next, wait);
+            var count = reply.header("Holdfast-Skipped");
+            if (!count.isEmpty()) {
+                skipped.set(Long.parseLong(count));
+            }
             return reply.status() == 204 ? JsonObject.of(null) : reply.json();
         } catch (OutcomeUnknownException e) {
             onUncertain.accept(this);

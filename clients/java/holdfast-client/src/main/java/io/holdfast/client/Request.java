@@ -118,6 +118,22 @@ final class Request {
         return (time.isZero() || time.isNegative() ? time.toMillis() : Math.max(1, time.toMillis())) + "ms";
     }
 
+    /**
+     * Returns the time unless it is zero. The API takes that for "never", but a computed zero means that no time is left.
+     */
+    static Duration lifetime(Duration time) {
+        if (time.isZero()) {
+            throw new IllegalArgumentException(
+                    "a ttl must be positive; skip the call if no time is left, or use neverExpires()");
+        }
+        return time;
+    }
+
+    /** Makes a definition accept a compatible queue or cache that exists. A node of an earlier version responds 412. */
+    Request declaring() {
+        return header("If-None-Match", "*").header("Prefer", "declare").accepting(412);
+    }
+
     private Request json(Map<String, ?> json) {
         body = Json.write(json).getBytes(StandardCharsets.UTF_8);
         return header("Content-Type", "application/json");

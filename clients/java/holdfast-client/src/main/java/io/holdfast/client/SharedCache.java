@@ -28,6 +28,10 @@ import java.util.stream.Stream;
  *
  * <p>Once a request has exceeded the {@linkplain HoldfastBuilder#cacheRequestLimit cache request limit}, further requests
  * throw {@link ClusterUnavailableException} immediately, until a background probe finds the cache available again.
+ *
+ * <p>An unconditional deletion or a purge that fails in an outage throws {@link OutcomeUnknownException}, and the client
+ * repeats it until it succeeds or the client is closed. Meanwhile, this client returns none of the deleted values. It
+ * remembers up to 10,000 keys and as many tags of each cache; further failures are thrown unchanged.
  */
 public final class SharedCache {
 
@@ -45,6 +49,7 @@ public final class SharedCache {
     private final Caches.Parts parts;
     private final CacheRequests requests;
     private final EntryReads reads;
+    private final PendingDeletions pending;
     private final String name;
     private final Set<String> loggedCodes = ConcurrentHashMap.newKeySet();
 
@@ -52,6 +57,7 @@ public final class SharedCache {
         this.parts = parts;
         this.reads = reads;
         requests = parts.requests();
+        pending = parts.pendingDeletions();
         name = requests.cache();
     }
 
@@ -107,15 +113,19 @@ public final class SharedCache {
         return name;
     }
 
-    /** Creates the cache if it does not exist, and returns whether it did. An existing cache keeps its settings. */
+    /**
+     * Creates the cache if it does not exist, and returns whether it did. An existing cache keeps its settings.
+     *
+     * @throws HoldfastException if the existing cache could lose entries that one with these settings would not
+     */
     public boolean createIfMissing(CacheSettings settings) {
         return createIfMissing(settings.values.members());
     }
 
     /** Like {@link #createIfMissing(CacheSettings)}, with the settings named as in the HTTP API. */
     public boolean createIfMissing(Map<String, ?> settings) {
-        var request = Request.put(Request.path("caches", name), settings).header("If-None-Match", "*");
-        return send(ANY_KEY, request.accepting(412)).status() != 412;
+        var request = Request.put(Request.path("caches", name), settings);
+        return send(ANY_KEY, request.declaring()).status() == 201;
     }
 
     /** Creates the cache or replaces all of its settings. Settings that are not given revert to their defaults. */
@@ -130,6 +140,7 @@ public final class SharedCache {
 
     /** Returns the entry for the key, or empty if there is none. */
     public Optional<CacheEntry> get(String key) {
+        pending.complete(key);
         return Wait.uninterruptibly(() -> reads.read(key, Wait.NONE)).entry();
     }
 
@@ -138,6 +149,7 @@ public final class SharedCache {
      * #withLocalCopies local copy}, whose bytes need not be duplicated.
      */
     public Optional<ReadOnlyEntry> getReadOnly(String key) {
+        pending.complete(key);
         var copy = reads.sharedCopy(key);
         return (copy == null ? get(key) : copy.entry()).map(ReadOnlyEntry::of);
     }
@@ -163,6 +175,7 @@ public final class SharedCache {
         if (parts.loads().contains(load)) {
             return loader.call();
         }
+        pending.complete(key);
         var loaded = new CompletableFuture<Content>();
         var found = parts.fillWaits().await(key, reads, loaded);
         var cached = found.value();
@@ -227,6 +240,7 @@ public final class SharedCache {
      * caller's load, so it suits loaders that are asynchronous.
      */
     public CacheLookup getOrLease(String key) {
+        pending.complete(key);
         var found = reads.keepsCopies() ? Wait.uninterruptibly(() -> reads.read(key, Wait.NONE)) : null;
         return found != null && FillWaits.isFresh(found)
                 ? found
@@ -242,6 +256,7 @@ public final class SharedCache {
         var entries = new LinkedHashMap<String, CacheEntry>();
         var remote = new ArrayList<String>();
         for (var key : new LinkedHashSet<>(keys)) {
+            pending.complete(key);
             var copy = reads.copy(key);
             entries.put(key, copy == null ? null : copy.entry().orElse(null));
             if (copy == null) {
@@ -260,6 +275,7 @@ public final class SharedCache {
      * @throws HoldfastException with the code {@code view-too-large} if there are more than 1,000 entries or 2 MiB
      */
     public Map<String, CacheEntry> view(String prefix) {
+        pending.completeAll();
         return parts.views().read(prefix);
     }
 
@@ -304,6 +320,7 @@ public final class SharedCache {
     public void putAll(Map<String, Content> values, EntryOptions options) {
         var items = new ArrayList<Write>();
         values.forEach((key, value) -> items.add(new Write(key, Objects.requireNonNull(value), options, null)));
+        values.keySet().forEach(pending::complete);
         changeAll("batch-put", items);
     }
 
@@ -330,16 +347,18 @@ public final class SharedCache {
      */
     public long increment(String key, long delta, EntryOptions options) {
         var request = Request.post(requests.path(key) + "/increment" + options.query(), Map.of("by", delta));
+        pending.complete(key);
         return Long.parseLong(send(key, options.tag(request)).json().requiredText("value"));
     }
 
     /** Deletes an entry if it exists. Once this method has returned, no node serves the entry. */
     public void delete(String key) {
-        parts.deletes().write(new Write(key, null, null, null));
+        pending.delete(List.of(key), () -> parts.deletes().write(new Write(key, null, null, null)));
     }
 
     /** Deletes an entry if it still has the given version, and returns whether it did. */
     public boolean delete(String key, long version) {
+        pending.complete(key);
         return parts.deletes()
                 .write(new Write(key, null, null, Condition.version(version)))
                 .isPresent();
@@ -351,9 +370,8 @@ public final class SharedCache {
      * @throws BatchException if some entries were not deleted
      */
     public void deleteAll(Collection<String> keys) {
-        changeAll(
-                "batch-delete",
-                keys.stream().map(key -> new Write(key, null, null, null)).toList());
+        var writes = keys.stream().map(key -> new Write(key, null, null, null)).toList();
+        pending.delete(keys, () -> changeAll("batch-delete", writes));
     }
 
     /**
@@ -379,7 +397,8 @@ public final class SharedCache {
 
     /** Deletes all entries that have at least one of the given tags. */
     public void purge(String... tags) {
-        send(ANY_KEY, Request.post(Request.path("caches", name, "purge"), Map.of("tags", List.of(tags))));
+        var request = Request.post(Request.path("caches", name, "purge"), Map.of("tags", List.of(tags)));
+        pending.purge(List.of(tags), () -> send(ANY_KEY, request));
     }
 
     private void changeAll(String operation, List<Write> writes) {
@@ -406,6 +425,7 @@ public final class SharedCache {
     }
 
     private OptionalLong put(String key, Content value, EntryOptions options, Condition condition) {
+        pending.complete(key);
         return parts.puts().write(new Write(key, Objects.requireNonNull(value, "value"), options, condition));
     }
 

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Receives messages for the threads of one client, without prefetching. Threads that want one message share a request
@@ -18,6 +19,9 @@ final class SharedReceives implements Coalescer.Operation<Receiver, List<JsonObj
 
     /** After this problem, the callers wait as for an empty queue. Requests of their own would be refused too. */
     private static final String AT_LIMIT = "too-many-in-flight";
+
+    /** How many publications a temporary queue has missed. */
+    final AtomicLong skipped = new AtomicLong();
 
     private final QueueEndpoint endpoint;
     private final BackgroundTasks background;
@@ -98,7 +102,7 @@ final class SharedReceives implements Coalescer.Operation<Receiver, List<JsonObj
     }
 
     private List<JsonObject> poll(Receiver receiver, Wait polling) throws InterruptedException {
-        return endpoint.receive(receiver, polling, attempts -> uncertain.add(attempts, List.of(receiver)));
+        return endpoint.receive(receiver, polling, skipped, attempts -> uncertain.add(attempts, List.of(receiver)));
     }
 
     /** Completes a call with null if others got all messages of the response, which does not prove the queue empty. */
@@ -132,7 +136,7 @@ final class SharedReceives implements Coalescer.Operation<Receiver, List<JsonObj
                 .min(Comparator.comparingLong(Wait::remainingNanos))
                 .orElse(Wait.of(Duration.ZERO));
         var attempts = new ReceiveAttempts(
-                false, () -> endpoint.receiveRequest(receipts, Map.of("max", calls.size(), "onePerGroup", true)));
+                false, skipped, () -> endpoint.receiveRequest(receipts, Map.of("max", calls.size(), "onePerGroup", true)));
         try {
             var callers = calls.stream().map(call -> call.item).toList();
             return attempts.send(endpoint.cluster(), earliest, unknown -> uncertain.add(unknown, callers));

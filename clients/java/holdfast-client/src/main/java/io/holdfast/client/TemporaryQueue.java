@@ -25,6 +25,9 @@ public final class TemporaryQueue implements AutoCloseable {
     /** How often a waiting receive checks the session. */
     private static final Duration POLL = Duration.ofSeconds(5);
 
+    /** A queue that stays full must not make its listeners reload the state for each message. */
+    private static final Duration SKIP_REPORT_INTERVAL = Duration.ofSeconds(5);
+
     /** Each session has its own queue, because an abandoned session may keep its name for a while. */
     private record Incarnation(ClientSession session, MessageQueue queue) {}
 
@@ -41,6 +44,8 @@ public final class TemporaryQueue implements AutoCloseable {
     /** The queue that is known to exist. */
     private final AtomicReference<@Nullable Incarnation> confirmed = new AtomicReference<>();
 
+    private volatile long reportedSkips;
+    private volatile Wait nextSkipReport = Wait.NONE;
     private boolean hasExisted;
     private boolean isClosed;
 
@@ -69,8 +74,9 @@ public final class TemporaryQueue implements AutoCloseable {
     }
 
     /**
-     * Adds a listener for the loss of the queue. It runs on a receiving thread, after the new queue has been created and
-     * before any of its messages is returned, so it can reload the state that the missed messages described.
+     * Adds a listener for missed messages, which can reload the state that they described. It runs on a receiving
+     * thread. After the loss of the queue, that is before any message of the new one is returned. If a full or paused
+     * subscription has skipped messages, it is before the next receive, but at most every five seconds.
      */
     public void onGap(Runnable listener) {
         gapListeners.add(Objects.requireNonNull(listener, "listener"));
@@ -153,7 +159,7 @@ public final class TemporaryQueue implements AutoCloseable {
 
     private Incarnation current(Wait wait) throws InterruptedException {
         var known = confirmed.get();
-        if (known != null && known.session().isAlive()) {
+        if (known != null && known.session().isAlive() && !hasSkipsToReport(known)) {
             return known;
         }
         if (!changes.tryLock(wait.cap(Wait.FOREVER.toNanos(), 0), TimeUnit.NANOSECONDS)) {
@@ -164,14 +170,33 @@ public final class TemporaryQueue implements AutoCloseable {
                 throw new IllegalStateException("the temporary queue for " + prefix + " is closed");
             }
             known = confirmed.get();
-            return known != null && known.session().isAlive() ? known : restore(wait);
+            if (known == null || !known.session().isAlive()) {
+                return restore(wait);
+            }
+            if (hasSkipsToReport(known)) {
+                reportSkips(known);
+            }
+            return known;
         } finally {
             changes.unlock();
         }
     }
 
+    private boolean hasSkipsToReport(Incarnation current) {
+        return current.queue().skipped().get() != reportedSkips && nextSkipReport.isOver();
+    }
+
+    private void reportSkips(Incarnation current) {
+        reportedSkips = current.queue().skipped().get();
+        nextSkipReport = Wait.of(SKIP_REPORT_INTERVAL);
+        LOG.log(Level.WARNING, "{0} has skipped messages, because it was full or paused", name());
+        gapListeners.forEach(TemporaryQueue::report);
+    }
+
     private Incarnation restore(Wait wait) throws InterruptedException {
         var created = define(wait);
+        created.queue().skipped().set(0);
+        reportedSkips = 0;
         if (hasExisted) {
             hasExisted = false; // a listener that receives must not be called again
             LOG.log(Level.WARNING, "a temporary queue was lost with its messages; continuing with {0}", name());

@@ -1,7 +1,5 @@
 package io.holdfast.client;
 
-import java.lang.System.Logger.Level;
-import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,8 +12,6 @@ import java.util.function.Function;
  * <p>Concurrent calls of one client share requests, unless they are guarded. Each call keeps its own result.
  */
 public final class Topic {
-
-    private static final System.Logger LOG = System.getLogger(Topic.class.getName());
 
     private final ClientContext context;
     private final Queues queues;
@@ -96,8 +92,8 @@ public final class Topic {
     }
 
     /**
-     * Returns a durable subscription, after creating its queue if necessary. An existing queue keeps its settings, and
-     * a warning is logged if its patterns differ.
+     * Returns a durable subscription, after {@linkplain MessageQueue#createIfMissing(QueueSettings) creating its queue}
+     * or adding the missing patterns.
      *
      * @throws HoldfastException with the code {@code setting-fixed} if the queue exists without this topic
      */
@@ -105,22 +101,9 @@ public final class Topic {
         if (!settings.topic().orElse(name()).equals(name())) {
             throw new IllegalArgumentException("the settings name another topic than " + name() + "; omit it");
         }
-        var values = settings.topic(name()).values.members();
-        var actual = Wait.uninterruptibly(() -> QueueCreation.ensure(context.cluster(), queue, values, Wait.NONE));
-        if (!actual.text("topic").equals(Normalizer.normalize(name(), Normalizer.Form.NFC))) {
-            throw new HoldfastException(
-                    "setting-fixed",
-                    "the queue " + queue + " exists, but does not subscribe to " + name() + "; use another queue",
-                    null);
-        }
-        if (!actual.list("match").equals(values.getOrDefault("match", List.of("#")))) {
-            LOG.log(
-                    Level.WARNING,
-                    "the queue {0} keeps its patterns {1}; change them with holdfast queue set",
-                    queue,
-                    actual.list("match"));
-        }
-        return queues.get(queue);
+        var subscription = queues.get(queue);
+        subscription.createIfMissing(settings.topic(name()));
+        return subscription;
     }
 
     /**
