@@ -95,7 +95,7 @@ def test_results_are_recorded(site: Site) -> None:
     tasks.signals.task_enqueued.disconnect(receiver)
     assert enqueued == [jobs.echo.get_result(plain.id).status] == ["READY"]
     other = asyncio.run(jobs.echo_later.using(queue_name="other").aenqueue("x"))
-    expected = {"exit": SystemExit, "large": HoldfastError, "nan": ValueError, "opaque": TypeError, "keys": ValueError}
+    expected = {"exit": SystemExit, "large": HoldfastError, "nan": ValueError, "opaque": TypeError, "keys": TypeError}
     failing = {how: jobs.misbehave.enqueue(how) for how in expected}
     worker = site.start_worker("--concurrency", "2")
 

@@ -115,8 +115,7 @@ export class Cache<T = unknown> extends Handle {
 
   async get(key: string, options: Abortable = {}): Promise<Entry<T> | undefined> {
     const { signal } = known(options, "signal");
-    await this.#completeDeletion(key, signal);
-    return this.#entryOf(await this.#read(this.#at(key), {}, signal));
+    return this.#entryOf(await this.#afterDeletion(key, signal, () => this.#read(this.#at(key), {}, signal)));
   }
 
   /** Stores a value. Returns false if `ifAbsent` or `ifVersion` prevented that. */
@@ -125,8 +124,7 @@ export class Cache<T = unknown> extends Handle {
     const request = this.#write(key, ttl, tags);
     if (ifAbsent) request.headers = { ...request.headers, "If-None-Match": "*" };
     request.body = this.context.config.codec.encode(value);
-    await this.#completeDeletion(key, rest.signal);
-    return this.#change(request, rest);
+    return this.#afterDeletion(key, rest.signal, () => this.#change(request, rest));
   }
 
   /**
@@ -137,8 +135,7 @@ export class Cache<T = unknown> extends Handle {
     const request: Request = { method: "DELETE", path: this.#at(key) };
     const { ifVersion, guard, signal } = known(options, "ifVersion", "guard", "signal");
     if (ifVersion === undefined && !guard) return this.#track(key, this.#change(request, options));
-    await this.#completeDeletion(key, signal);
-    return this.#change(request, options);
+    return this.#afterDeletion(key, signal, () => this.#change(request, options));
   }
 
   /** Deletes the entry, and returns whether it existed. A missing entry costs a second request. */
@@ -217,8 +214,7 @@ export class Cache<T = unknown> extends Handle {
     const { ttl, tags, signal } = known(options, "ttl", "tags", "signal");
     const write = this.#write(key, ttl, tags);
     const request: Request = { ...write, method: "POST", path: `${write.path}/increment`, body: { by: String(by) } };
-    await this.#completeDeletion(key, signal);
-    const { content } = await this.#breaker.send(request, signal);
+    const { content } = await this.#afterDeletion(key, signal, () => this.#breaker.send(request, signal));
     return BigInt((content.json() as { value: string }).value);
   }
 
@@ -243,12 +239,11 @@ export class Cache<T = unknown> extends Handle {
     const write = this.#write(key, ttl, tags);
     const { codec } = this.context.config;
     const waiter = new FillWaiter();
+    const awaitEntry = () => this.#awaitEntry(write.path, waiter, signal);
     // A nested call would wait for its own lease.
     const reply = this.#holdsLease(enclosingLoads.getStore()?.at(-1), write.path)
       ? undefined
-      : await this.#completeDeletion(key, signal)
-          .then(() => this.#awaitEntry(write.path, waiter, signal))
-          .catch((error) => this.#bypassInOutage(error));
+      : await this.#afterDeletion(key, signal, awaitEntry).catch((error) => this.#bypassInOutage(error));
     if (!reply && waiter.shared) {
       const { body } = waiter.shared;
       return (body && codec.decode(codec.encode(body))) as V; // a copy, because bytes are mutable
@@ -277,16 +272,17 @@ export class Cache<T = unknown> extends Handle {
 
   /** @internal Returns whether the client will delete the entry as soon as it can. */
   isDeletionPending(key: string): boolean {
-    return this.#breaker.deletions.affects(this.path, [storedKey(key)]);
+    return this.#breaker.deletions.hasKey(this.path, storedKey(key));
   }
 
   #track<R>(key: string, deletion: Promise<R>): Promise<R> {
     return this.#breaker.deletions.track(this.path, "keys", [storedKey(key)], deletion);
   }
 
-  async #completeDeletion(key: string, signal: AbortSignal | undefined): Promise<void> {
+  /** Makes the call at once, unless a deletion is pending. */
+  #afterDeletion<R>(key: string, signal: AbortSignal | undefined, call: () => Promise<R>): Promise<R> {
     const { deletions } = this.#breaker;
-    if (deletions.affects(this.path)) await deletions.complete(this.path, [storedKey(key)], signal);
+    return deletions.affects(this.path) ? deletions.complete(this.path, [storedKey(key)], signal).then(call) : call();
   }
 
   #batches(options: Abortable): CacheBatches {

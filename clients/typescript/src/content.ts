@@ -63,10 +63,10 @@ function stringify(root: unknown): string {
     // These define a JSON form, but would be read back as a string or a plain object.
     const original = typeof value === "string" || typeof value === "object" ? this[key] : value;
     if (types.isDate(original) || types.isUint8Array(original)) throw notJson(kindOf(original), key);
-    if (hasOnlyGetters(value)) throw notJson("an instance with only private fields", key);
     // An absent property is still undefined for the reader, and a method is not data.
     const omitted = (value === undefined || typeof value === "function") && !Array.isArray(this);
     if (!omitted && !isJson(value)) throw notJson(typeof value === "number" ? String(value) : kindOf(value), key);
+    if (hasOnlyGetters(value)) throw notJson("an instance with only private fields", key);
     return value;
   });
   if (json === undefined) throw notJson(kindOf(root), "");

@@ -30,6 +30,7 @@ export function createKeyv<Value = any>(
   const store = new KeyvHoldfast(holdfast, cacheName, { settings });
   // The store adds the namespace to each key.
   const keyv = new Keyv<Value>({ useKeyPrefix: false, ...keyvOptions, store });
+  // Keyv 5 passes a deletion to the store at once, so one that the store has seen precedes this write.
   const set = keyv.set.bind(keyv);
   keyv.set = (key: string, ...rest: [unknown, number?]) => {
     store.expectWrite(key);

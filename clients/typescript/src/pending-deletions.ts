@@ -37,6 +37,10 @@ export class PendingDeletions {
     }
   }
 
+  hasKey(cache: string, key: string): boolean {
+    return this.#backlogs.get(cache)?.keys.has(key) ?? false;
+  }
+
   /** Returns whether an entry with one of the keys, by default any, may be waiting for its deletion. */
   affects(cache: string, keys?: readonly string[]): boolean {
     const backlog = this.#backlogs.get(cache);

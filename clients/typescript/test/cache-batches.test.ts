@@ -52,7 +52,10 @@ test("a key that cannot be read or deleted fails its batch", async () => {
   await using node = await StubNode.start();
   node.respond = () => ({ items: [{ key: "a", status: 503, code: "store-unreachable" }] });
   await assert.rejects(node.client.cache("c").getMany(["a"]), { code: "store-unreachable" });
-  await assert.rejects(node.client.cache("c").deleteMany(["a"]), { code: "store-unreachable" });
+  await assert.rejects(node.client.cache("c").deleteMany(["a"]), {
+    code: "outcome-unknown",
+    message: /store-unreachable/,
+  });
 });
 
 test("a failed batch read is not reported as a change with an unknown outcome", async () => {

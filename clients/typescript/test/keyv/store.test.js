@@ -92,7 +92,7 @@ test("calls that are not awaited keep their order", async () => {
     d: () => keyv.delete("k"),
     c: () => keyv.clear(),
   };
-  for (const sequence of ["sd", "ds", "sc", "sds", "dsd", "ssss", "ssdss", "sscd"]) {
+  for (const sequence of ["sd", "ds", "sc", "cs", "sds", "dsd", "ssss", "ssdss", "sscd"]) {
     for (const gap of [() => {}, setImmediate]) {
       const results = [];
       for (const [index, call] of [...sequence].entries()) {
@@ -101,7 +101,9 @@ test("calls that are not awaited keep their order", async () => {
         if (pause) await pause;
       }
       await Promise.all(results);
-      assert.equal(await keyv.get("k"), sequence.endsWith("s") ? sequence.length - 1 : undefined, sequence);
+      // Within one turn, the store cannot tell these deletions from those that have overtaken a write.
+      const isDeleted = !sequence.endsWith("s") || (gap !== setImmediate && (IS_KEYV_5 ? /c/ : /[cd]/).test(sequence));
+      assert.equal(await keyv.get("k"), isDeleted ? undefined : sequence.length - 1, sequence);
     }
   }
   await keyv.set("k", 1);
@@ -132,25 +134,33 @@ test("the writes of a busy key share requests, and do not hold up other keys", a
 test("the previous values do not return after an outage, however many changes have failed", async (t) => {
   let isUp = true;
   const unavailable = { status: 503, headers: { "Holdfast-Node": "n1" } };
-  const client = new Holdfast({
+  const options = {
     cacheTimeout: "6s",
     onWarning: () => {},
     fetch: async (...request) => (isUp ? fetch(...request) : new Response("", unavailable)),
+  };
+  const clients = [new Holdfast(options), new Holdfast(options)];
+  t.after(() => Promise.all(clients.map((client) => client.close())));
+  const stores = [...clients, clients[1]].map((client) => {
+    const namespace = randomUUID();
+    return {
+      keyv: createKeyv(client, CACHE, { namespace }),
+      other: fresh({ namespace }),
+    };
   });
-  t.after(() => client.close());
-  const [few, many] = [randomUUID(), randomUUID()].map((namespace) => ({
-    keyv: createKeyv(client, CACHE, { namespace }),
-    other: fresh({ namespace }),
-  }));
+  const [few, many] = stores;
   const keys = ["deleted", "replaced", "kept"];
-  for (const { other } of [few, many]) await other.setMany(keys.map((key) => ({ key, value: "old" })));
+  for (const { other } of stores) await other.setMany(keys.map((key) => ({ key, value: "old" })));
   isUp = false;
-  await many.keyv.deleteMany(Array.from({ length: 10_000 }, (_, index) => `k${index}`));
-  for (const { keyv } of [few, many]) {
+  await Promise.all([
+    few.keyv.get("kept"),
+    many.keyv.deleteMany(Array.from({ length: 10_000 }, (_, index) => `k${index}`)),
+  ]);
+  for (const { keyv } of stores) {
     assert.deepEqual([await keyv.delete("deleted"), await keyv.set("replaced", "new")], [false, false]);
   }
   isUp = true;
-  for (const { keyv, other } of [few, many]) {
+  for (const { keyv, other } of stores) {
     while ((await other.getMany(["deleted", "replaced"])).some(Boolean)) {
       assert.deepEqual([await keyv.get("deleted"), await keyv.get("replaced")], [undefined, undefined]);
       await sleep(50);
