@@ -1,4 +1,4 @@
-import { setImmediate } from "node:timers";
+import { nextTick } from "node:process";
 
 /**
  * The deletions that may have overtaken a write. Keyv serializes a value asynchronously, so a write reaches its store
@@ -16,7 +16,7 @@ export class OvertakingDeletions {
     };
     const remove = () => mark(false);
     mark(true);
-    setImmediate(remove);
+    void Promise.resolve().then(() => nextTick(remove)); // after all promise jobs of this turn
     return deletion.finally(remove);
   }
 
