@@ -145,10 +145,15 @@ class MessageQueueTest {
     }
 
     @Test
-    void createIfMissingLeavesAnExistingQueueUnchanged() {
+    void createIfMissingAcceptsAnExistingQueueAlsoFromAnEarlierNode() {
+        node.on(
+                "PUT /api/v1/queues/jobs%2Fa",
+                Answer.json(201, Map.of()),
+                Answer.json(200, Map.of()),
+                Answer.problem(412, "version-differs"));
         assertTrue(queue.createIfMissing(Map.of("failuresMax", 3)));
         assertEquals("*", node.calls.get(0).header("If-None-Match"));
-        node.on("PUT /api/v1/queues/jobs%2Fa", Answer.problem(412, "version-differs"));
+        assertFalse(queue.createIfMissing(Map.of()));
         assertFalse(queue.createIfMissing(Map.of()));
     }
 

@@ -252,6 +252,7 @@ class SharedCacheTest {
                     ClusterUnavailableException.class,
                     () -> client.cache("users").put("a/b", Content.text("x")));
             assertEquals(List.of(), node.calls(PUT));
+            node.on("/caches/other", Answer.json(201, Map.of()));
             assertTrue(client.cache("other").createIfMissing(CacheSettings.defaults()));
 
             node.on(GET, call -> FOUND);
