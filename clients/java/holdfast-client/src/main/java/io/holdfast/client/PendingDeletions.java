@@ -54,12 +54,14 @@ final class PendingDeletions {
         } catch (BatchException e) {
             var byPosition = List.copyOf(deleted);
             var remaining = e.failures().entrySet().stream()
-                    .filter(item -> isTemporary(item.getValue()) || item.getValue().code().equals("not-sent"))
+                    .filter(item -> isTemporary(item.getValue())
+                            || item.getValue().code().equals("not-sent"))
                     .map(item -> byPosition.get(item.getKey()));
             add(keys, remaining.filter(PendingDeletions::isValid).toList());
             throw e;
         } catch (HoldfastException e) {
-            throw onFailure(e, keys, deleted.stream().filter(PendingDeletions::isValid).toList());
+            throw onFailure(
+                    e, keys, deleted.stream().filter(PendingDeletions::isValid).toList());
         }
     }
 
@@ -171,7 +173,8 @@ final class PendingDeletions {
     private @Nullable HoldfastException sendAll() {
         HoldfastException failure = null;
         var pending = new HashMap<>(keys);
-        for (var part : BatchParts.of(pending.keySet(), BATCH_MAX, key -> 3 * key.length()).parts()) {
+        for (var part : BatchParts.of(pending.keySet(), BATCH_MAX, key -> 3 * key.length())
+                .parts()) {
             var items = part.stream().map(key -> Map.of("key", key)).toList();
             var request = Request.post(requests.path("batch-delete"), Map.of("items", items));
             var batch = new Batch(request, send(request).objects("items"));

@@ -136,7 +136,9 @@ final class SharedReceives implements Coalescer.Operation<Receiver, List<JsonObj
                 .min(Comparator.comparingLong(Wait::remainingNanos))
                 .orElse(Wait.of(Duration.ZERO));
         var attempts = new ReceiveAttempts(
-                false, skipped, () -> endpoint.receiveRequest(receipts, Map.of("max", calls.size(), "onePerGroup", true)));
+                false,
+                skipped,
+                () -> endpoint.receiveRequest(receipts, Map.of("max", calls.size(), "onePerGroup", true)));
         try {
             var callers = calls.stream().map(call -> call.item).toList();
             return attempts.send(endpoint.cluster(), earliest, unknown -> uncertain.add(unknown, callers));

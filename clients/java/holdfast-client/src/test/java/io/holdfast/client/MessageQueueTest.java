@@ -148,9 +148,7 @@ class MessageQueueTest {
     void createIfMissingAcceptsAnExistingQueueAlsoFromAnEarlierNode() {
         node.on(
                 "PUT /api/v1/queues/jobs%2Fa",
-                Answer.json(201, Map.of()),
-                Answer.json(200, Map.of()),
-                Answer.problem(412, "version-differs"));
+                Answer.json(201, Map.of()), Answer.json(200, Map.of()), Answer.problem(412, "version-differs"));
         assertTrue(queue.createIfMissing(Map.of("failuresMax", 3)));
         assertEquals("*", node.calls.get(0).header("If-None-Match"));
         assertFalse(queue.createIfMissing(Map.of()));

@@ -1,7 +1,9 @@
 package io.holdfast.client;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertThrowsExactly;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.holdfast.client.FakeNode.Answer;
 import java.util.List;
@@ -42,13 +44,13 @@ class PendingDeletionsTest extends FakeNodeFixture {
     void onlyTheFailedKeysOfABatchArePending() {
         refused.add("b");
 
-        assertThatThrownBy(() -> cache.deleteAll(List.of("a", "b"))).isInstanceOf(BatchException.class);
+        assertThrows(BatchException.class, () -> cache.deleteAll(List.of("a", "b")));
 
-        assertThat(cache.get("a")).isEmpty();
-        assertThatThrownBy(() -> cache.get("b")).isInstanceOf(ClusterUnavailableException.class);
+        assertTrue(cache.get("a").isEmpty());
+        assertThrows(ClusterUnavailableException.class, () -> cache.get("b"));
         refused.clear();
-        assertThat(cache.get("b")).isEmpty();
-        assertThat(deleted).containsExactlyInAnyOrder("a", "b");
+        assertTrue(cache.get("b").isEmpty());
+        assertEquals(Set.of("a", "b"), deleted);
     }
 
     @Test
@@ -56,13 +58,13 @@ class PendingDeletionsTest extends FakeNodeFixture {
         var keys = IntStream.range(0, 10_000).mapToObj(number -> "k" + number).toList();
         refused.addAll(keys);
         node.on("/entries/a", _ -> Answer.problem(429, "store-behind"));
-        assertThatThrownBy(() -> cache.deleteAll(keys)).isInstanceOf(BatchException.class);
+        assertThrows(BatchException.class, () -> cache.deleteAll(keys));
 
-        assertThatThrownBy(() -> cache.delete("a")).isExactlyInstanceOf(HoldfastException.class);
+        assertThrowsExactly(HoldfastException.class, () -> cache.delete("a"));
 
         refused.clear();
         node.on("/view", _ -> Answer.json(200, Map.of()));
         cache.view("");
-        assertThat(deleted).isEqualTo(Set.copyOf(keys));
+        assertEquals(Set.copyOf(keys), deleted);
     }
 }
