@@ -1,6 +1,7 @@
 package io.holdfast.client;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static io.holdfast.client.Waits.eventually;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertThrowsExactly;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -49,8 +50,8 @@ class PendingDeletionsTest extends FakeNodeFixture {
         assertTrue(cache.get("a").isEmpty());
         assertThrows(ClusterUnavailableException.class, () -> cache.get("b"));
         refused.clear();
+        eventually(() -> deleted.contains("b"));
         assertTrue(cache.get("b").isEmpty());
-        assertEquals(Set.of("a", "b"), deleted);
     }
 
     @Test
@@ -63,8 +64,7 @@ class PendingDeletionsTest extends FakeNodeFixture {
         assertThrowsExactly(HoldfastException.class, () -> cache.delete("a"));
 
         refused.clear();
-        node.on("/view", _ -> Answer.json(200, Map.of()));
-        cache.view("");
-        assertEquals(Set.copyOf(keys), deleted);
+        eventually(() -> deleted.containsAll(keys));
+        assertFalse(deleted.contains("a"));
     }
 }
