@@ -143,6 +143,11 @@
             <scope>test</scope>
         </dependency>
         <dependency>
+            <groupId>com.fasterxml.jackson.core</groupId>
+            <artifactId>jackson-databind</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>io.projectreactor</groupId>
             <artifactId>reactor-core</artifactId>
             <scope>test</scope>
@@ -204,6 +209,10 @@
                 <version>${japicmp.version}</version>
                 <configuration>
                     <parameter>
+                        <excludes>
+                            <exclude>io.holdfast.spring.HoldfastCacheManager$Builder#jpaEntities(boolean)</exclude>
+                            <exclude>io.holdfast.spring.HoldfastCacheManager$Builder#transactionAware(boolean)</exclude>
+                        </excludes>
                         <!-- A private class of the baseline extends one from this package of Spring Boot 3. -->
                         <ignoreMissingClassesByRegularExpressions>
                             <expression>org[.]springframework[.]boot[.]actuate[.]health[.].*</expression>

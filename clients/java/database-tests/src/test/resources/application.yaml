@@ -14,8 +14,6 @@ holdfast.client:
   request-limit: 1m
   session.ttl: 1m
   cache:
-    enabled: true
-    transaction-aware: true
     defaults.local-copies: true
   queues:
     - name: own-transaction

@@ -1,11 +1,8 @@
 spring.application.name: billing
 holdfast.client:
   nodes: http://127.0.0.1:8081,http://127.0.0.1:8082,http://127.0.0.1:8083
-  cache:
-    enabled: true
-    caches.customers.ttl: 10m
+  cache.caches.customers.ttl: 10m
   queues:
     - name: invoices
       visibility: 1m
   listeners.invoices.concurrency: 8
-  shedlock.expiry: lock-at-most-for

@@ -80,15 +80,26 @@ class CacheSettingsTest {
     @ParameterizedTest
     @MethodSource("providerProperties")
     @ValueSource(strings = "type")
-    void propertyOfAnotherProviderGetsOneWarning(String name) {
+    void propertyOfAnotherProviderIsReportedOnce(String name) {
+        boolean isLimiting = List.of("redis.time-to-live", "redis.key-prefix", "couchbase.expiration")
+                .contains(name);
+        application.withPropertyValues("spring.cache." + name + "=redis").run(context -> {
+            var reports = isLimiting ? List.of(context.getStartupFailure().getMessage()) : warnings.messages();
+            assertThat(reports)
+                    .singleElement()
+                    .asString()
+                    .startsWith("spring.cache." + name + " has no effect")
+                    .containsPattern("use (holdfast.client|management.metrics)");
+            assertThat(context.getStartupFailure() != null).isEqualTo(isLimiting);
+        });
+    }
+
+    @Test
+    void expiryOfCaffeineFailsTheStartup() {
         application
-                .withPropertyValues("spring.cache." + name + "=redis")
-                .run(context -> assertThat(context).hasSingleBean(HoldfastCacheManager.class));
-        assertThat(warnings.messages())
-                .singleElement()
-                .asString()
-                .startsWith("spring.cache." + name + " has no effect")
-                .containsPattern("use (holdfast.client|management.metrics)");
+                .withPropertyValues("spring.cache.caffeine.spec=maximumSize=9,expireAfterWrite=1m")
+                .run(context ->
+                        assertThat(context).getFailure().hasMessageContainingAll("defaults.ttl", "enabled=false"));
     }
 
     @Test
@@ -102,18 +113,6 @@ class CacheSettingsTest {
             });
         }
         assertThat(warnings.messages()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void refusalSuggestsJpaEntitiesUntilThatIsSet(boolean isSet) {
-        try (var refusals = new Warnings("HoldfastCache")) {
-            var runner =
-                    isSet ? application.withPropertyValues("holdfast.client.cache.jpa-entities=true") : application;
-            runner.run(context ->
-                    context.getBean(CacheManager.class).getCache("refused").put(1, new Object()));
-            assertThat(refusals.messages()).singleElement().matches(text -> text.contains("jpa-entities") != isSet);
-        }
     }
 
     @ParameterizedTest
@@ -145,10 +144,9 @@ class CacheSettingsTest {
                 "caches.users.time-to-live",
                 "defaults.time-to-live"
             })
-    void optionThatDoesNotReachItsCacheGetsOneWarning(String option) {
+    void optionThatDoesNotReachItsCacheFailsTheStartup(String option) {
         withProperties(Map.of("holdfast.client.cache." + option, "1s"))
-                .run(context -> assertThat(context).hasNotFailed());
-        assertThat(warnings.messages()).singleElement().asString().contains(option, "brackets");
+                .run(context -> assertThat(context).getFailure().hasMessageContainingAll(option, "brackets"));
     }
 
     @ParameterizedTest
@@ -167,17 +165,17 @@ class CacheSettingsTest {
     }
 
     @Test
-    void environmentVariablesWithoutEffectGetWarnings() {
-        withVariables(Map.of(
-                        "SPRING_CACHE_REDIS_TIME_TO_LIVE", "1s",
-                        "HOLDFAST_CLIENT_CACHE_CACHES_USER_ROLES_TTL", "1s",
-                        "HOLDFAST_CLIENT_CACHE_CACHES_USERSBYLOGIN_TTL", "1s"))
-                .run(context -> context.getBean(CacheManager.class).getCache("usersByLogin"));
-        assertThat(warnings.messages())
-                .satisfiesExactly(
-                        warning -> assertThat(warning).contains("redis.time-to-live", "defaults.ttl"),
-                        warning -> assertThat(warning).contains("USER_ROLES_TTL"),
-                        warning -> assertThat(warning).contains("caches[usersByLogin]"));
+    void environmentVariableReachesItsCacheOrFailsTheStartup() {
+        assertNullIsNotCached(
+                withVariables(Map.of("HOLDFAST_CLIENT_CACHE_CACHES_USERSBYLOGIN_CACHENULLVALUES", "false")),
+                "usersByLogin");
+        Map.of(
+                        "SPRING_CACHE_REDIS_TIME_TO_LIVE",
+                        "defaults.ttl",
+                        "HOLDFAST_CLIENT_CACHE_CACHES_USER_ROLES_TTL",
+                        "USER_ROLES_TTL")
+                .forEach((variable, reason) -> withVariables(Map.of(variable, "1s"))
+                        .run(context -> assertThat(context).getFailure().hasMessageContaining(reason)));
     }
 
     @Test

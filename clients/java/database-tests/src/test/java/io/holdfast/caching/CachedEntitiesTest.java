@@ -51,9 +51,10 @@ class CachedEntitiesTest {
     @AutoClose
     private SessionFactory database;
 
-    private final HoldfastCacheManager manager = builder().jpaEntities(true).build();
-    private final HoldfastCacheManager defaultManager = builder().build();
-    private Cache cache = manager.getCache("entities");
+    private final HoldfastCacheManager manager = HoldfastCacheManager.builder(holdfast)
+            .packages(List.of("io.holdfast.caching"))
+            .build();
+    private final Cache cache = manager.getCache("entities");
     private final String keyPrefix = UUID.randomUUID() + "/";
     private final AtomicInteger runs = new AtomicInteger();
 
@@ -62,11 +63,6 @@ class CachedEntitiesTest {
     @AfterEach
     void stop() {
         manager.destroy();
-        defaultManager.destroy();
-    }
-
-    private HoldfastCacheManager.Builder builder() {
-        return HoldfastCacheManager.builder(holdfast).packages(List.of("io.holdfast.caching"));
     }
 
     static List<Arguments> mappings() {
@@ -107,8 +103,7 @@ class CachedEntitiesTest {
             assertThat(warnings.messages())
                     .singleElement()
                     .asString()
-                    .contains(isUnloaded ? "is not loaded" : "reference cycle", "cache a record")
-                    .doesNotContain("jpa-entities");
+                    .contains(isUnloaded ? "is not loaded" : "reference cycle", "cache a record");
             var remedied = cached("record", record);
             assertThat(cached("record", record)).isEqualTo(remedied);
             assertThat(runs).hasValue(3);
@@ -117,49 +112,6 @@ class CachedEntitiesTest {
             assertThat(runs).hasValue(1);
             assertThat(warnings.messages()).isEmpty();
         }
-    }
-
-    @Test
-    void byDefaultAnEntityWithAListStaysManagedAndTheWarningNamesTheSetting() {
-        cache = defaultManager.getCache("entities");
-        database = Association.LIST.createDatabase(FetchType.EAGER, false);
-        cached("1", parent(1));
-        database.inTransaction(session -> {
-            var parent = cache.get(keyPrefix + 1, () -> session.find(Parent.class, 1L));
-            parent.list.forEach(child -> child.name = "changed");
-        });
-        assertThat(Association.LIST.names(database.fromSession(parent(1)))).containsOnly("changed");
-        assertThat(warnings.messages())
-                .singleElement()
-                .asString()
-                .contains("cache.jpa-entities to true", "a hit is detached");
-    }
-
-    @Test
-    void byDefaultTheCollectionsOfARefusedEntityAreReadableAfterItsSession() {
-        cache = defaultManager.getCache("entities");
-        database = Association.openDatabase(
-                new Configuration().addAnnotatedClass(Invoice.class).addAnnotatedClass(Invoice.Line.class));
-        database.inTransaction(session -> {
-            session.createNativeMutationQuery("insert into Invoice (id) values 1, 2")
-                    .executeUpdate();
-            session.createNativeMutationQuery("insert into Line (id, invoice_id) values (1, 1), (2, 2)")
-                    .executeUpdate();
-        });
-        for (long id : List.of(1L, 1L, 2L)) {
-            var invoice = cached(String.valueOf(id), session -> session.find(Invoice.class, id));
-            assertThat(invoice.lines).hasSize(1);
-            assertThat(invoice.notes).isEmpty();
-        }
-        assertThat(warnings.messages()).singleElement().asString().contains("loaded on every call");
-    }
-
-    @Test
-    void byDefaultALazyOneWaySetIsLoadedAndCached() {
-        cache = defaultManager.getCache("entities");
-        database = Association.SET.createDatabase(FetchType.LAZY, false);
-        cached("1", parent(1));
-        assertThat(cache.get(keyPrefix + 1, Parent.class).set).hasSize(3);
     }
 
     @Test

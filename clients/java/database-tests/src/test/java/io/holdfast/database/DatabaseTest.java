@@ -143,7 +143,7 @@ class DatabaseTest {
     }
 
     private long inSecondProcess(String command) {
-        holdfast.send(command, account);
+        holdfast.sendNow(command, account);
         return Long.parseLong(receive("results").get(0));
     }
 

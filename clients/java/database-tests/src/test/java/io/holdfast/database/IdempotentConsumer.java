@@ -16,7 +16,7 @@ class IdempotentConsumer {
     }
 
     @QueueListener(value = "payments", concurrency = 4)
-    @Transactional(rollbackFor = Exception.class)
+    @Transactional
     public void credit(Payment payment) {
         int inserted = jdbc.update("INSERT INTO processed_payment VALUES (?) ON CONFLICT DO NOTHING", payment.id());
         if (inserted == 1) {

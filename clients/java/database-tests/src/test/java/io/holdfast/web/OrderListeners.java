@@ -2,8 +2,11 @@ package io.holdfast.web;
 
 import io.holdfast.client.ReceivedMessage;
 import io.holdfast.spring.QueueListener;
+import java.io.FileNotFoundException;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -47,6 +50,18 @@ class OrderListeners {
     String charge(String name) {
         work(name);
         return name.equals("oversized") ? "x".repeat(300_000) : name;
+    }
+
+    @QueueListener("web-failing")
+    @Transactional(noRollbackFor = FileNotFoundException.class)
+    Object fail(String name) throws IOException {
+        work(name);
+        return switch (name) {
+            case "checked" -> throw new IOException(name);
+            case "exempt" -> throw new FileNotFoundException(name);
+            case "failed" -> CompletableFuture.failedFuture(new IOException(name));
+            default -> new CompletableFuture<>();
+        };
     }
 
     @QueueListener("web-quotes")

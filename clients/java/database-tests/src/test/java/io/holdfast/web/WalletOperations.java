@@ -4,6 +4,9 @@ import io.holdfast.spring.WithLock;
 import java.util.concurrent.CompletableFuture;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.retry.annotation.Backoff;
 import org.springframework.retry.annotation.EnableRetry;
 import org.springframework.retry.annotation.Retryable;
@@ -15,6 +18,7 @@ import org.springframework.transaction.annotation.Transactional;
 /** Combines locks with the advice of other libraries, each at its default order. */
 @Component
 @EnableAsync
+@EnableCaching
 @EnableRetry
 @EnableSchedulerLock(defaultLockAtMostFor = "10m")
 class WalletOperations {
@@ -36,6 +40,17 @@ class WalletOperations {
     public void transfer(long from, long to, long cents) {
         wallets.findById(from).orElseThrow().cents -= cents;
         wallets.findById(to).orElseThrow().cents += cents;
+    }
+
+    @Cacheable("cents")
+    public long cents(long id) {
+        return wallets.findById(id).orElseThrow().cents;
+    }
+
+    @CacheEvict("cents")
+    @Transactional
+    public void deposit(long id) {
+        wallets.findById(id).orElseThrow().cents++;
     }
 
     @Retryable(backoff = @Backoff(1))

@@ -46,6 +46,8 @@ class WebApplicationTest {
                 "--holdfast.client.queues[5].name=web-out",
                 "--holdfast.client.queues[6].name=web-debit",
                 "--holdfast.client.queues[6].failures-max=1",
+                "--holdfast.client.queues[7].name=web-failing",
+                "--holdfast.client.queues[7].failures-max=1",
                 "--holdfast.client.session.ttl=1m");
     }
 

@@ -23,8 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.transaction.TransactionDefinition;
@@ -54,14 +52,6 @@ abstract class WebLocksContract extends WalletFixture {
                 .isEqualTo(200);
         repeatInParallel(50, pay, pay, pay, pay);
         assertThat(wallet().cents).isEqualTo(200);
-    }
-
-    @Test
-    void startupCheckNamesOpenInView(CapturedOutput output) {
-        application
-                .getBean("holdfastOpenInViewCheck", SmartInitializingSingleton.class)
-                .afterSingletonsInstantiated();
-        assertThat(output).containsPattern("walletOperations.*spring.jpa.open-in-view=false");
     }
 
     @ParameterizedTest
@@ -182,13 +172,16 @@ abstract class WebLocksContract extends WalletFixture {
     }
 
     @Test
-    void modificationBeforeTheLockIsReportedIfItConflicts(CapturedOutput output) {
+    void conflictingModificationBeforeTheLockIsRefusedAndDiscarded() {
         inTransaction(() -> {
             wallet().cents = 10;
             concurrently(() -> wallet().cents++);
-            operations.add(id);
+            assertThatThrownBy(() -> operations.add(id))
+                    .isInstanceOf(OptimisticLockingFailureException.class)
+                    .hasMessageContaining("Wallet.cents of ID " + id + " was modified before a lock");
+            assertThat(holdfast.lock(lock).isHeld()).isFalse();
         });
-        assertThat(output).contains("Wallet.cents of ID " + id + " was modified before a lock");
+        assertThat(wallet().cents).isOne();
     }
 
     @Test
@@ -219,15 +212,20 @@ abstract class WebLocksContract extends WalletFixture {
     }
 
     @Test
-    void largeContextRefreshesTheNamedEntityAndWarns(CapturedOutput output) {
-        inTransaction(() -> Stream.generate(wallet()::newCard).limit(100).forEach(entities::persist));
-        as(Caller.OPEN_IN_VIEW, () -> {
-            assertThat(wallet().cards).hasSize(101);
-            concurrently(() -> wallet().cents++);
+    void contextThatIsTooLargeToRefreshIsRefused() {
+        inTransaction(() -> {
+            Stream.generate(wallet()::newCard).limit(100).forEach(entities::persist);
+            entities.flush();
             operations.add(id);
         });
+        as(Caller.OPEN_IN_VIEW, () -> {
+            assertThat(wallet().cards).hasSize(101);
+            assertThatThrownBy(() -> operations.add(id))
+                    .hasMessageContaining("103 entities were loaded before the lock");
+            assertThatThrownBy(holdfast.lock(lock)::lock).hasMessageContaining("EntityManager.clear");
+        });
+        start(() -> operations.add(id)).join();
         assertThat(wallet().cents).isEqualTo(2);
-        assertThat(output).contains("103 entities were loaded before the lock");
     }
 
     @Test

@@ -172,6 +172,14 @@ abstract class WebMessagesContract {
     }
 
     @Test
+    void checkedExceptionRollsBackUnlessItIsExemptAndAHiddenFutureFailsTheDelivery() {
+        template.sendAll("web-failing", List.of("checked", "exempt", "failed", "incomplete"));
+        eventually(() -> stats("web-failing").contains("\"dead\":4"));
+        assertThat(List.of(committed("checked"), committed("exempt"), committed("failed")))
+                .containsExactly(0, 1, 0);
+    }
+
+    @Test
     void stoppedListenerRollsBackItsIncompleteWork() throws InterruptedException {
         template.send("web-slow", "interrupted");
         assertThat(OrderListeners.SEEN.take()).isEqualTo("interrupted");

@@ -28,15 +28,7 @@ import org.springframework.util.ReflectionUtils;
  */
 final class ApplicationValueTypes {
 
-    /** Copies Hibernate's collections like those of any library, which loads the lazy ones. */
-    static final ApplicationValueTypes GENERAL = new ApplicationValueTypes(false);
-
-    /** Copies Hibernate's collections with {@link HibernateValues}. */
-    static final ApplicationValueTypes JPA = new ApplicationValueTypes(true);
-
-    private final boolean isForJpa;
-
-    private final ClassValue<ValueType> types = new ClassValue<>() {
+    private static final ClassValue<ValueType> TYPES = new ClassValue<>() {
         @Override
         protected ValueType computeValue(Class<?> type) {
             if (type.isArray()) {
@@ -49,13 +41,11 @@ final class ApplicationValueTypes {
         }
     };
 
-    private ApplicationValueTypes(boolean isForJpa) {
-        this.isForJpa = isForJpa;
-    }
+    private ApplicationValueTypes() {}
 
     /** @throws IllegalArgumentException if instances of the class cannot be restored from their fields */
-    ValueType of(Class<?> type) {
-        return types.get(type);
+    static ValueType of(Class<?> type) {
+        return TYPES.get(type);
     }
 
     private static ValueType arrayType(Class<?> type) {
@@ -77,7 +67,7 @@ final class ApplicationValueTypes {
                 parts -> Enum.valueOf(type, (String) parts.get(0)));
     }
 
-    private ValueType recordType(Class<?> type) {
+    private static ValueType recordType(Class<?> type) {
         var fields = Stream.of(type.getRecordComponents())
                 .map(component -> ReflectionUtils.findField(type, component.getName()))
                 .toList();
@@ -89,7 +79,8 @@ final class ApplicationValueTypes {
         } catch (NoSuchMethodException e) {
             throw new IllegalStateException(type.getName() + " has no canonical constructor", e);
         }
-        return new ValueType(name(type, fields), value -> read(fields, value), parts -> {
+        var withheld = WithheldFields.among(type, fields);
+        return new ValueType(name(type, fields), value -> read(fields, withheld.requireEmpty(value)), parts -> {
             var value = BeanUtils.instantiateClass(constructor, parts.toArray());
             if (!Arrays.deepEquals(parts.toArray(), read(fields, value).toArray())) {
                 throw new IllegalArgumentException(
@@ -99,16 +90,17 @@ final class ApplicationValueTypes {
         });
     }
 
-    private ValueType objectType(Class<?> type) {
+    private static ValueType objectType(Class<?> type) {
         var fields = instanceFields(type);
         var constants = identityConstants(type);
+        var withheld = WithheldFields.among(type, fields);
         var instantiator = new SpringObjenesis().getInstantiatorOf(type);
         Function<Object, Collection<?>> split = value -> {
             if (constants.contains(value)) {
                 throw new IllegalArgumentException("a copy of a constant of " + type.getName()
                         + " would not equal the constant; use an enum or override equals");
             }
-            return read(fields, value);
+            return read(fields, withheld.requireEmpty(value));
         };
         return new ValueType(name(type, fields), split, parts -> {
             Object value = instantiator.newInstance();
@@ -137,7 +129,7 @@ final class ApplicationValueTypes {
     }
 
     /** Returns the instances that a class without an {@code equals} method declares as constants. */
-    private List<Object> identityConstants(Class<?> type) {
+    private static List<Object> identityConstants(Class<?> type) {
         if (overridesEquals(type)) {
             return List.of();
         }
@@ -158,16 +150,16 @@ final class ApplicationValueTypes {
                 .collect(Collectors.joining(", ", type.getName() + "(", ")"));
     }
 
-    private List<Object> read(List<Field> fields, Object target) {
+    private static List<Object> read(List<Field> fields, Object target) {
         return fields.stream()
                 .map(field -> withJdkCollection(field.getType(), ReflectionUtils.getField(field, target)))
                 .toList();
     }
 
     /** Replaces a library's collection with an equal JDK collection if the field is declared as an interface. */
-    private Object withJdkCollection(Class<?> declared, Object value) {
+    private static Object withJdkCollection(Class<?> declared, Object value) {
         boolean isInterface = declared == List.class || declared == Set.class || declared == Map.class;
-        if (isForJpa && isInterface && HibernateValues.isCollection(value)) {
+        if (isInterface && HibernateValues.isCollection(value)) {
             return HibernateValues.copy(value, false);
         }
         if (!isInterface

@@ -29,10 +29,6 @@ final class CacheEntryFormat {
     private static final String MEDIA_TYPE = "application/vnd.holdfast.spring-cache";
     private static final int MAX_BYTES = 1 << 20;
     private static final int MAX_WARNINGS = 100;
-    private static final String JPA_ADVICE = ". If the value contains JPA entities, set"
-            + " holdfast.client.cache.jpa-entities to true: their loaded one-way associations are then cached, and"
-            + " their lazy collections are no longer loaded on every call. First check all cached methods as described"
-            + " under \"JPA entities\" in the manual, because a hit is detached, so unsaved changes to it are lost";
 
     /** An entry that is a miss for every key. */
     static final Content PLACEHOLDER = new Content(MEDIA_TYPE, new byte[] {'#'});
@@ -46,6 +42,10 @@ final class CacheEntryFormat {
         this.cacheName = cacheName;
         this.codec = codec;
         this.cacheNullValues = cacheNullValues;
+    }
+
+    static boolean isPlaceholder(Content entry) {
+        return entry != null && Arrays.equals(entry.bytes(), PLACEHOLDER.bytes());
     }
 
     /** Returns the entry for a value, or null if the value cannot be cached. */
@@ -67,8 +67,7 @@ final class CacheEntryFormat {
                             .put(payload)
                             .array());
         } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
-            var advice = codec instanceof DefaultCacheCodec builtIn && builtIn.needsJpaSupport() ? JPA_ADVICE : "";
-            warnOnce("cannot store a value of type " + value.getClass().getTypeName(), key, e + advice);
+            warnOnce("cannot store a value of type " + value.getClass().getTypeName(), key, e);
             return null;
         }
     }
@@ -129,12 +128,8 @@ final class CacheEntryFormat {
 
     /** Logs the first occurrence of a problem as a warning, and later ones at debug level. */
     void warnOnce(String problem, CacheKey key, Throwable cause) {
-        warnOnce(problem, key, cause.toString());
-    }
-
-    private void warnOnce(String problem, CacheKey key, String reason) {
         boolean isFirst = warnings.size() < MAX_WARNINGS && warnings.add(problem);
         var event = isFirst ? LOG.atWarn() : LOG.atDebug();
-        event.log("Cache {} {} (key {}): {}", cacheName, problem, key.slot(), reason);
+        event.log("Cache {} {} (key {}): {}", cacheName, problem, key.slot(), cause.toString());
     }
 }

@@ -79,7 +79,7 @@ record CacheKey(String slot, String identity) {
 
     private static Part composite(Object value) {
         var type = value.getClass();
-        var composite = type.isRecord() ? ApplicationValueTypes.GENERAL.of(type) : BuiltInValueTypes.of(value);
+        var composite = type.isRecord() ? ApplicationValueTypes.of(type) : BuiltInValueTypes.of(value);
         if (composite == null) {
             throw new IllegalArgumentException(
                     type.getName() + " is not supported in a cache key; use a record, or select"

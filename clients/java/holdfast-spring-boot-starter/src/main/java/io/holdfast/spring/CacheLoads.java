@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.springframework.cache.Cache.ValueWrapper;
 import org.springframework.core.ResolvableType;
 
 /**
@@ -24,11 +24,19 @@ final class CacheLoads {
     private static final long MIN_POLL_MILLIS = 10;
     private static final long MAX_POLL_MILLIS = 500;
 
+    /** The number of loads without a lease for which a caller waits before it loads the value itself. */
+    private static final int SHARED_LOADS_MAX = 2;
+
+    private static final long MIN_COMMIT_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final CacheStore store;
     private final CacheExecutors executors;
 
     /** The asynchronous loads in this process by slot. Each completes with its entry, or with null if it has none. */
     private final Map<String, CompletableFuture<Content>> running = new ConcurrentHashMap<>();
+
+    /** The blocking loads in this process that have no lease, by slot. */
+    private final Map<String, CompletableFuture<Void>> unleased = new ConcurrentHashMap<>();
 
     private record LoaderCall(String slot, Thread thread) {}
 
@@ -43,13 +51,13 @@ final class CacheLoads {
     /**
      * Returns the cached or loaded value. An unusable entry is discarded once; if it reappears, the cache is bypassed.
      *
-     * @param mayCache tested under the fill lease; if it fails, the lease is released and the cache is bypassed
+     * @param withoutLease returns the cached or loaded value if the slot has a placeholder
      */
-    Object get(CacheKey key, ResolvableType type, Supplier<?> loader, Predicate<CacheKey> mayCache) {
+    Object get(CacheKey key, ResolvableType type, Supplier<?> loader, Supplier<?> withoutLease) {
         if (isNested(key)) {
             return loader.get();
         }
-        var load = new BlockingLoad(key, () -> call(key, loader), mayCache);
+        var load = new BlockingLoad(key, () -> call(key, loader));
         for (boolean mayDiscard = true; ; mayDiscard = false) {
             var entry = load.run();
             if (load.isLoaded) {
@@ -60,12 +68,54 @@ final class CacheLoads {
                 store.hits.increment();
                 return hit.get();
             }
+            if (CacheEntryFormat.isPlaceholder(entry)) {
+                // Discarding it would void the loads of others, whose next placeholder would void this lease, and so
+                // on.
+                return withoutLease.get();
+            }
             if (!mayDiscard || load.isBypassed) {
                 store.misses.increment();
                 return loader.get();
             }
             store.discard(key, entry);
         }
+    }
+
+    /**
+     * Returns the cached or loaded value without a fill lease, so only the callers in this process share the load. If the
+     * value awaits a commit, they wait for that at most as long as the load has taken, because it may depend on them.
+     *
+     * @param read returns the cached value, or null
+     * @param load loads and stores the value
+     * @param stored returns a future that completes when the value of the calling thread's load is stored or discarded
+     */
+    Object getWithoutLease(
+            CacheKey key, Supplier<ValueWrapper> read, Supplier<?> load, Supplier<CompletableFuture<?>> stored) {
+        for (int waits = 0; waits < SHARED_LOADS_MAX && !isNested(key); waits++) {
+            var hit = read.get();
+            if (hit != null) {
+                store.hits.increment();
+                return hit.get();
+            }
+            var own = new CompletableFuture<Void>();
+            var other = unleased.putIfAbsent(key.slot(), own);
+            if (other != null) {
+                other.join();
+                unleased.remove(key.slot(), other);
+                continue;
+            }
+            own.completeOnTimeout(null, CacheStore.PLACEHOLDER_TTL.toSeconds(), TimeUnit.SECONDS)
+                    .thenRun(() -> unleased.remove(key.slot(), own));
+            long begin = System.nanoTime();
+            try {
+                return call(key, load);
+            } finally {
+                stored.get().thenRun(() -> own.complete(null));
+                own.completeOnTimeout(
+                        null, Math.max(System.nanoTime() - begin, MIN_COMMIT_WAIT_NANOS), TimeUnit.NANOSECONDS);
+            }
+        }
+        return load.get();
     }
 
     /** Like {@link #get}, but occupies no thread while the value is being loaded. */
@@ -102,16 +152,14 @@ final class CacheLoads {
 
         private final CacheKey key;
         private final Supplier<?> loader;
-        private final Predicate<CacheKey> mayCache;
         private boolean isBypassed;
         private boolean isLoaded;
         private boolean isUncacheable;
         private Object value;
 
-        BlockingLoad(CacheKey key, Supplier<?> loader, Predicate<CacheKey> mayCache) {
+        BlockingLoad(CacheKey key, Supplier<?> loader) {
             this.key = key;
             this.loader = loader;
-            this.mayCache = mayCache;
         }
 
         /** Returns the entry found or loads the value. */
@@ -128,7 +176,7 @@ final class CacheLoads {
         }
 
         private Content load() {
-            if (!mayCache.test(key)) {
+            if (!store.mayCache(key, EarlierReads.startNanos())) {
                 isBypassed = true;
                 throw new UncacheableException();
             }

@@ -27,7 +27,9 @@ final class CacheStore {
     private static final Logger LOG = LoggerFactory.getLogger(HoldfastCache.class);
 
     private static final Duration ALLOW_RETRY = Duration.ofMinutes(5);
-    private static final Duration PLACEHOLDER_TTL = Duration.ofMinutes(5);
+
+    /** Limits the duration of a load whose result is cached, as the renewals of a fill lease do. */
+    static final Duration PLACEHOLDER_TTL = Duration.ofMinutes(5);
 
     final SharedCache cache;
     final CacheEntryFormat format;
@@ -40,7 +42,6 @@ final class CacheStore {
     private final EntryOptions options;
     private final boolean keepsCopies;
 
-    /** Null unless the cache is transaction-aware. */
     private final EvictionMarkers evictions;
 
     private volatile boolean isCreated;
@@ -54,16 +55,19 @@ final class CacheStore {
             CacheEntryFormat format,
             Duration initialTtl,
             CacheOptions chosen,
-            boolean isTransactionAware,
             Duration requestLimit) {
         this.requestLimit = requestLimit;
         this.cache = chosen.localCopies ? cache.withLocalCopies() : cache;
         this.format = format;
-        evictions = isTransactionAware ? new EvictionMarkers(cache) : null;
+        evictions = new EvictionMarkers(cache);
         keepsCopies = chosen.localCopies;
         settings = initialTtl == null ? Map.of() : Map.of("ttl", initialTtl.toMillis() + "ms");
         var tagged = EntryOptions.defaults().tags(TAG);
-        options = chosen.ttl == null ? tagged : tagged.ttl(chosen.ttl);
+        if (chosen.ttl == null) {
+            options = tagged;
+        } else {
+            options = chosen.ttl.isZero() ? tagged.neverExpires() : tagged.ttl(chosen.ttl);
+        }
     }
 
     /** Creates the cache on first use, so that the application starts without the cluster, and again if it was deleted. */
@@ -166,36 +170,75 @@ final class CacheStore {
                 .ifPresent(entry -> cache.delete(key.slot(), entry.version()));
     }
 
-    /** Writes an entry. If the content is null or too large, deletes the previous entry instead. */
+    /** Writes an entry. If the content is null or cannot be stored, deletes the previous entry instead. */
     void write(CacheKey key, Content content) {
-        boolean isStored = content != null
-                && store(key, () -> {
-                    cache.put(key.slot(), content, options);
-                    return true;
-                });
-        if (!isStored) {
-            if (isTransactionAware()) {
-                run(() -> evictions.beforeEviction(key));
+        mark(() -> evictions.beforeChange(key));
+        boolean isStored = false;
+        try {
+            isStored = content != null
+                    && store(key, () -> {
+                        cache.put(key.slot(), content, options);
+                        return true;
+                    });
+        } finally {
+            if (!isStored) {
+                remove(() -> cache.delete(key.slot()));
             }
-            run(() -> cache.delete(key.slot()));
         }
     }
 
-    boolean isTransactionAware() {
-        return evictions != null;
+    /** Does not create the cache first. In an outage that would fail, and the client would have no deletion to repeat. */
+    private static void remove(Runnable deletion) {
+        try {
+            deletion.run();
+        } catch (HoldfastException e) {
+            if (!e.code().equals("cache-unknown")) {
+                throw e;
+            }
+        }
     }
 
-    boolean mayBeEvictedSince(CacheKey key, long startNanos) {
-        return call(() -> evictions.mayBeEvictedSince(key, startNanos));
+    /** The change itself can succeed without its marker, for example in a full cache. */
+    private void mark(Runnable marker) {
+        try {
+            run(marker);
+        } catch (HoldfastException e) {
+            LOG.debug("Cache {} could not record a change for running transactions", cache.name(), e);
+        }
+    }
+
+    /**
+     * Tests whether a value that is loaded now may be cached. The caller must have a fill lease or a reservation.
+     *
+     * @param readNanos the result of {@link EarlierReads#startNanos}
+     */
+    boolean mayCache(CacheKey key, Long readNanos) {
+        return readNanos == null || !call(() -> evictions.mayBeEvictedSince(key, readNanos));
     }
 
     boolean putIfAbsent(CacheKey key, Content content) {
         return store(key, () -> cache.putIfAbsent(key.slot(), content, options));
     }
 
-    /** Writes a placeholder and returns its version. Any later write or eviction makes {@link #replace} fail. */
-    long reserve(CacheKey key) {
-        return call(() -> cache.put(key.slot(), CacheEntryFormat.PLACEHOLDER, options.ttl(PLACEHOLDER_TTL)));
+    /**
+     * Returns the version that a loaded value must {@link #replace}, which fails after any write or eviction. An empty slot
+     * gets a placeholder. Unlike a fill lease, it is shared by all callers, and delays none of them if it is never used.
+     *
+     * @param missed the entry in the slot, if any
+     */
+    long reserve(CacheKey key, Optional<CacheEntry> missed) {
+        return missed.map(CacheEntry::version)
+                .orElseGet(() ->
+                        call(() -> cache.put(key.slot(), CacheEntryFormat.PLACEHOLDER, options.ttl(PLACEHOLDER_TTL))));
+    }
+
+    /** Stores a loaded value in place of the reserved version. A failure is only logged. */
+    void fill(CacheKey key, long version, Content content) {
+        try {
+            replace(key, version, content);
+        } catch (HoldfastException e) {
+            warnNotStored(key, e);
+        }
     }
 
     boolean replace(CacheKey key, long version, Content content) {
@@ -223,9 +266,7 @@ final class CacheStore {
     }
 
     void clear() {
-        if (isTransactionAware()) {
-            run(evictions::beforeClear);
-        }
-        run(() -> cache.purge(TAG));
+        mark(evictions::beforeClear);
+        remove(() -> cache.purge(TAG));
     }
 }

@@ -5,15 +5,13 @@ import io.holdfast.client.Content;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/**
- * The changes of one transaction to one cache, which are applied after the commit. This class is loaded only if the cache
- * manager is transaction-aware.
- */
+/** The changes of one transaction to one cache, which are applied after the commit. This class requires spring-tx. */
 final class CacheTransaction implements TransactionSynchronization {
 
     private static final Logger LOG = LoggerFactory.getLogger(HoldfastCache.class);
@@ -32,7 +30,7 @@ final class CacheTransaction implements TransactionSynchronization {
     private final CacheStore store;
     private final CommitDeadline deadline;
     private final Map<String, Change> changes = new LinkedHashMap<>();
-    private final long startNanos = TransactionObserver.startNanos();
+    private final CompletableFuture<Void> completed = new CompletableFuture<>();
     private boolean isCleared;
 
     private CacheTransaction(CacheStore store) {
@@ -40,17 +38,10 @@ final class CacheTransaction implements TransactionSynchronization {
         deadline = CommitDeadline.current(store.requestLimit);
     }
 
-    /** Returns the changes of the current thread's transaction, or null if there is no transaction. */
+    /** Returns the changes of the active transaction. */
     static CacheTransaction current(CacheStore store) {
-        return Transactions.isActive()
-                ? Transactions.synchronization(
-                        CacheTransaction.class, found -> found.store == store, () -> new CacheTransaction(store))
-                : null;
-    }
-
-    /** Tests whether a value loaded now may be cached, although it can be as old as this transaction. */
-    boolean mayCache(CacheKey key) {
-        return !store.mayBeEvictedSince(key, startNanos);
+        return Transactions.synchronization(
+                CacheTransaction.class, found -> found.store == store, () -> new CacheTransaction(store));
     }
 
     boolean isReadOnly() {
@@ -76,7 +67,7 @@ final class CacheTransaction implements TransactionSynchronization {
 
     /** Records a loaded value, which is stored only if the entry still has the given version. */
     void fill(CacheKey key, Content content, long version) {
-        if (content != null && !hasChanged(key)) {
+        if (!hasChanged(key)) {
             changes.put(key.slot(), new Change(key, content, version));
         }
     }
@@ -85,6 +76,11 @@ final class CacheTransaction implements TransactionSynchronization {
     Content withFill(CacheKey key, CacheEntry entry) {
         var change = changes.get(key.slot());
         return change != null && Objects.equals(change.version(), entry.version()) ? change.content() : entry.value();
+    }
+
+    /** Returns a future that completes once this transaction has no loaded value for the key that awaits the commit. */
+    CompletableFuture<Void> filled(CacheKey key) {
+        return get(key) == null || hasChanged(key) ? CompletableFuture.completedFuture(null) : completed;
     }
 
     void clear() {
@@ -117,6 +113,7 @@ final class CacheTransaction implements TransactionSynchronization {
         if (status != STATUS_ROLLED_BACK) {
             apply();
         }
+        completed.complete(null);
     }
 
     private void convertToEvictions() {
@@ -148,7 +145,7 @@ final class CacheTransaction implements TransactionSynchronization {
         deadline.run(
                 write,
                 failure -> LOG.error(
-                        "Cache {} may be stale for {} because a write failed after a transaction: {}",
+                        "Cache {} could not change {} after a transaction: {}",
                         store.cache.name(),
                         keys,
                         failure.getMessage()));

@@ -3,58 +3,22 @@ package io.holdfast.spring;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import org.springframework.cache.Cache;
-import org.springframework.cache.interceptor.CacheAspectSupport;
-import org.springframework.cache.interceptor.CacheOperationInvocationContext;
-import org.springframework.cache.interceptor.CacheResolver;
-import org.springframework.core.MethodClassKey;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/**
- * Passes the return type of a cached method to its caches, so that an entry of another type is a miss and not a {@link
- * ClassCastException}. A cache resolver is the only extension point that sees both the method and the cache.
- */
-final class CachedReturnTypes implements CacheResolver {
+/** Checks entries against the return type of a cached method, so that one of another type is a miss and not a {@link ClassCastException}. */
+final class CachedReturnTypes {
 
-    private final CacheResolver delegate;
-    private final Map<MethodClassKey, ResolvableType> types = new ConcurrentHashMap<>();
-
-    private CachedReturnTypes(CacheResolver delegate) {
-        this.delegate = delegate;
-    }
-
-    /** Decorates the default cache resolver of a caching aspect. */
-    static void install(CacheAspectSupport aspect) {
-        aspect.afterSingletonsInstantiated(); // chooses the resolver, unless that has happened already
-        var resolver = aspect.getCacheResolver();
-        if (!(resolver instanceof CachedReturnTypes)) {
-            aspect.setCacheResolver(new CachedReturnTypes(resolver));
-        }
-    }
-
-    @Override
-    public Collection<? extends Cache> resolveCaches(CacheOperationInvocationContext<?> context) {
-        var method = context.getMethod();
-        var target = context.getTarget().getClass();
-        var type = types.computeIfAbsent(
-                new MethodClassKey(method, target),
-                key -> cachedType(ResolvableType.forMethodReturnType(method, target)));
-        return delegate.resolveCaches(context).stream()
-                .<Cache>map(cache -> cache instanceof HoldfastCache holdfast ? holdfast.expecting(type) : cache)
-                .toList();
-    }
+    private CachedReturnTypes() {}
 
     /** Returns the type of what Spring puts into the cache for a method with the given return type. */
-    private static ResolvableType cachedType(ResolvableType returned) {
+    static ResolvableType cachedType(ResolvableType returned) {
         var raw = returned.toClass();
         if (raw == Optional.class || raw == CompletableFuture.class) {
             return returned.getGeneric();

@@ -19,19 +19,19 @@ import org.springframework.scheduling.TaskScheduler;
 import org.springframework.util.Assert;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Creates the auto-configured clients, and closes them after the beans and executors that may use them. */
-final class ClientFactory implements ApplicationListener<ContextClosedEvent>, DisposableBean {
+/**
+ * Creates the auto-configured clients, and closes them after the beans and executors that may use them. It supplies them
+ * to the test support, because not all of them are beans.
+ */
+final class ClientFactory implements ApplicationListener<ContextClosedEvent>, DisposableBean, Supplier<List<Holdfast>> {
 
     static final String BEAN_NAME = "holdfastClientFactory";
 
-    private static final Duration SESSION_TTL_MAX = Duration.ofHours(1);
+    static final Duration SESSION_TTL_MAX = Duration.ofHours(1);
 
     private final ConfigurableListableBeanFactory beans;
     private final HoldfastClientProperties properties;
     private final String sessionName;
-    private final TransactionWarning earlyUnlock = new TransactionWarning(
-            "Lock {} was released before its transaction committed, so the next holder can read outdated data;"
-                    + " use @WithLock or HoldfastTemplate.lockForTransaction");
     private final List<Holdfast> clients = new CopyOnWriteArrayList<>();
     private final Supplier<Holdfast> shedLockClient = SingletonSupplier.of(() -> create(SESSION_TTL_MAX));
 
@@ -47,25 +47,18 @@ final class ClientFactory implements ApplicationListener<ContextClosedEvent>, Di
         return shedLockClient.get();
     }
 
-    private Runnable observeLock(String name) {
-        var warn = earlyUnlock.prepare(name);
-        if (HeldLock.isAcquiring()) {
-            return warn;
-        }
-        EarlierReads.check(name);
-        if (LockScope.HAS_HIBERNATE) {
-            PersistenceContexts.warnAboutLoadedEntities(name);
-        }
-        var leave = LockedSections.ofThread().enter(name);
-        return () -> {
-            warn.run();
-            leave.run();
-        };
+    boolean hasCreated(Holdfast client) {
+        return clients.contains(client);
+    }
+
+    @Override
+    public List<Holdfast> get() {
+        return List.copyOf(clients);
     }
 
     Holdfast create(Duration sessionTtl) {
         var connection = beans.getBean(HoldfastConnectionDetails.class);
-        var builder = Holdfast.builder().key(connection.key()).lockObserver(this::observeLock);
+        var builder = Holdfast.builder().key(connection.key()).lockObserver(HeldLock.observer());
         apply("key-file", connection.keyFile(), builder::keyFile);
         apply("nodes", connection.nodes(), nodes -> {
             Assert.notEmpty(

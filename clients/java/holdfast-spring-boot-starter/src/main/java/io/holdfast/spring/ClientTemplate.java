@@ -16,12 +16,6 @@ final class ClientTemplate implements HoldfastTemplate {
     private final MessageMapper mapper;
     private final Locks locks;
     private final String lockPrefix;
-    private final TransactionWarning earlySend = new TransactionWarning(
-            "A message was sent to {} inside a transaction, so it can arrive before the commit or despite a rollback;"
-                    + " unless the caller is the relay of an outbox, use HoldfastTemplate.sendAfterCommit or an outbox");
-    private final TransactionWarning earlyPublication = new TransactionWarning(
-            "A message was published to {} inside a transaction; unless the caller is the relay of an outbox,"
-                    + " use HoldfastTemplate.publishAfterCommit or an outbox");
 
     ClientTemplate(QueueResolver queues, MessageMapper mapper, Locks locks, String lockPrefix) {
         this.queues = queues;
@@ -32,16 +26,34 @@ final class ClientTemplate implements HoldfastTemplate {
 
     @Override
     public String send(String queue, Object body) {
+        requireNoTransaction("send", queue);
+        return sendNow(queue, body);
+    }
+
+    @Override
+    public String sendNow(String queue, Object body) {
         var message = message(body);
-        earlySend.report(queue);
         return queues.send(queue, target -> target.send(message));
     }
 
     @Override
     public List<String> sendAll(String queue, Collection<?> bodies) {
+        requireNoTransaction("sendAll", queue);
+        return sendAllNow(queue, bodies);
+    }
+
+    @Override
+    public List<String> sendAllNow(String queue, Collection<?> bodies) {
         var messages = bodies.stream().map(this::message).toList();
-        earlySend.report(queue);
         return queues.send(queue, target -> target.sendAll(messages));
+    }
+
+    private static void requireNoTransaction(String method, String target) {
+        Assert.state(
+                !Transactions.mayWrite(),
+                () -> "a message to " + target
+                        + " would arrive before its transaction commits, or despite a rollback; use " + method
+                        + "AfterCommit, or " + method + "Now if that is intended, as in the relay of an outbox");
     }
 
     @Override
@@ -55,18 +67,24 @@ final class ClientTemplate implements HoldfastTemplate {
         DeferredSends.add(
                 new DeferredSends.Target(this, queue, false),
                 messages,
-                all -> sendAll(queue, all),
+                all -> sendAllNow(queue, all),
                 queues.requestLimit());
     }
 
     @Override
     public Topic topic(String name) {
+        requireNoTransaction("publish", name);
         return queues.openTopic(name);
     }
 
     @Override
     public Publication publish(String topic, String subject, Object body) {
-        earlyPublication.report(topic);
+        requireNoTransaction("publish", topic);
+        return publishNow(topic, subject, body);
+    }
+
+    @Override
+    public Publication publishNow(String topic, String subject, Object body) {
         var message = message(body).subject(subject);
         return queues.publish(topic, target -> target.publish(message));
     }

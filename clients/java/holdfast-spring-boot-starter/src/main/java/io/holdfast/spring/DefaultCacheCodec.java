@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -30,22 +31,12 @@ final class DefaultCacheCodec implements CacheCodec {
 
     private final List<String> allowedPrefixes;
     private final ClassLoader classLoader;
-    private final boolean supportsJpa;
     private final Map<String, ValueType> resolved = new ConcurrentHashMap<>();
 
-    /**
-     * @param packages the packages, including subpackages, whose classes may be instantiated
-     * @param supportsJpa see {@link HoldfastCacheManager.Builder#jpaEntities}
-     */
-    DefaultCacheCodec(Collection<String> packages, ClassLoader classLoader, boolean supportsJpa) {
+    /** @param packages the packages, including subpackages, whose classes may be instantiated */
+    DefaultCacheCodec(Collection<String> packages, ClassLoader classLoader) {
         allowedPrefixes = packages.stream().map(name -> name + ".").toList();
         this.classLoader = classLoader;
-        this.supportsJpa = supportsJpa;
-    }
-
-    /** Returns whether values may contain Hibernate's collections and proxies, although their support is turned off. */
-    boolean needsJpaSupport() {
-        return HibernateValues.IS_PRESENT && !supportsJpa;
     }
 
     @Override
@@ -71,8 +62,9 @@ final class DefaultCacheCodec implements CacheCodec {
         /** A lower bound of the encoded size. Shared references are expanded, so a small object graph can be huge. */
         private long size;
 
-        Object encode(Object original) {
-            var value = supportsJpa ? HibernateValues.unwrap(original) : original;
+        @Nullable
+        Object encode(@Nullable Object original) {
+            var value = HibernateValues.unwrap(original);
             size += value instanceof String text ? text.length() + 2 : 2;
             CacheEntryFormat.checkSize(size);
             if (value == null || value instanceof String || value instanceof Boolean || value instanceof Integer) {
@@ -109,7 +101,7 @@ final class DefaultCacheCodec implements CacheCodec {
         if (type.isArray()
                 || (type.isEnum() && name.startsWith("java."))
                 || allowedPrefixes.stream().anyMatch(name::startsWith)) {
-            return (supportsJpa ? ApplicationValueTypes.JPA : ApplicationValueTypes.GENERAL).of(type);
+            return ApplicationValueTypes.of(type);
         }
         if (Proxy.isProxyClass(type)) {
             throw new IllegalArgumentException(name + " is a proxy, such as an interface projection; cache a record");

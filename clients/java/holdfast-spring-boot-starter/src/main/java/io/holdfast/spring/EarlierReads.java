@@ -3,14 +3,17 @@ package io.holdfast.spring;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
-/** Warns about database state that is older than a lock and cannot be refreshed. Each library may be absent. */
+/** Finds the database state that the current thread has read before a lock or a cache miss. Each library may be absent. */
 final class EarlierReads {
 
     private static final boolean HAS_JDBC = isPresent("org.springframework.jdbc.datasource.ConnectionHolder");
@@ -25,47 +28,79 @@ final class EarlierReads {
         return ClassUtils.isPresent(name, EarlierReads.class.getClassLoader());
     }
 
-    /** Checks the current thread's resources after it has acquired a lock. */
-    static void check(String lock) {
-        if (Transactions.IS_SUPPORTED) {
-            Map.copyOf(TransactionSynchronizationManager.getResourceMap())
-                    .forEach((factory, resource) -> LockWarnings.inspect(() -> check(lock, factory, resource)));
-        }
+    /**
+     * Updates that state after locks have been acquired.
+     *
+     * @throws IllegalStateException if it cannot be updated, so that the previous holder's updates could be lost
+     */
+    static void refresh(List<String> locks) {
+        resources().forEach((factory, resource) -> {
+            Assert.state(
+                    !Transactions.mayWrite() || isolation(factory, resource) != Connection.TRANSACTION_REPEATABLE_READ,
+                    () -> "a REPEATABLE READ transaction can miss the updates of the previous holder of the lock "
+                            + locks.getFirst()
+                            + "; put @WithLock on the method that begins the transaction, or use isolation = READ_COMMITTED");
+            if (HAS_JPA && resource instanceof EntityManagerHolder holder) {
+                Assert.state(
+                        LockScope.HAS_HIBERNATE && PersistenceContexts.isHibernate(holder),
+                        () -> "only Hibernate's entities can be refreshed for the lock " + locks.getFirst()
+                                + "; lock before the transaction begins, and set spring.jpa.open-in-view=false");
+                PersistenceContexts.refresh(holder, locks);
+            }
+        });
     }
 
-    private static void check(String lock, Object factory, Object resource) {
-        if (HAS_JDBC
-                && Transactions.isActive()
-                && resource instanceof ConnectionHolder holder
-                && isolation(factory, holder) == Connection.TRANSACTION_REPEATABLE_READ) {
-            LockWarnings.once(
-                    "",
-                    "The lock {} was acquired inside a REPEATABLE READ transaction. If that has already read anything, it"
-                            + " misses the previous holder's updates; lock before the transaction, or use READ COMMITTED",
-                    lock);
+    /** Returns the {@link System#nanoTime} of the oldest state that a read can return, or null if reads are current. */
+    static @Nullable Long startNanos() {
+        Long oldest = null;
+        for (var resource : resources().entrySet()) {
+            var start = startNanos(resource.getKey(), resource.getValue());
+            if (oldest == null || (start != null && start - oldest < 0)) {
+                oldest = start;
+            }
         }
+        return oldest;
+    }
+
+    /** A resource of an unknown kind may have a snapshot or a cache. */
+    private static @Nullable Long startNanos(Object factory, Object resource) {
         if (HAS_JPA
                 && resource instanceof EntityManagerHolder holder
-                && !(LockScope.HAS_HIBERNATE && PersistenceContexts.isHibernate(holder))) {
-            LockWarnings.once(
-                    "",
-                    "The lock {} was acquired with an open EntityManager, but only Hibernate's entities are refreshed,"
-                            + " so updates can be lost; refresh them under the lock, or add @Version",
-                    lock);
+                && holder.getEntityManager().isOpen()) {
+            var opened = EntityManagerClock.openedNanos(holder.getEntityManager());
+            if (opened != null) {
+                return LockScope.HAS_HIBERNATE && PersistenceContexts.isEmpty(holder) ? null : opened;
+            }
         }
+        if (!Transactions.isActive()) {
+            return null;
+        }
+        boolean isCurrent = HAS_JDBC
+                && resource instanceof ConnectionHolder
+                && isolation(factory, resource) < Connection.TRANSACTION_REPEATABLE_READ;
+        return isCurrent ? null : TransactionObserver.startNanos();
     }
 
-    private static int isolation(Object dataSource, ConnectionHolder holder) {
-        var declared = TransactionSynchronizationManager.getCurrentTransactionIsolationLevel();
-        var level = declared != null ? declared : DEFAULT_LEVELS.get(dataSource);
-        if (level == null) {
-            try {
-                level = holder.getConnection().getTransactionIsolation();
-            } catch (SQLException e) {
-                throw new IllegalStateException("cannot read the isolation level", e);
+    private static Map<Object, Object> resources() {
+        return Transactions.IS_SUPPORTED ? Map.copyOf(TransactionSynchronizationManager.getResourceMap()) : Map.of();
+    }
+
+    private static int isolation(Object dataSource, Object resource) {
+        try {
+            if (!HAS_JDBC
+                    || !(resource instanceof ConnectionHolder holder)
+                    || holder.getConnection().getAutoCommit()) {
+                return Connection.TRANSACTION_NONE;
             }
-            DEFAULT_LEVELS.put(dataSource, level);
+            var declared = TransactionSynchronizationManager.getCurrentTransactionIsolationLevel();
+            var level = declared != null ? declared : DEFAULT_LEVELS.get(dataSource);
+            if (level == null) {
+                level = holder.getConnection().getTransactionIsolation();
+                DEFAULT_LEVELS.put(dataSource, level);
+            }
+            return level;
+        } catch (SQLException e) {
+            throw new IllegalStateException("cannot read the isolation level", e);
         }
-        return level;
     }
 }

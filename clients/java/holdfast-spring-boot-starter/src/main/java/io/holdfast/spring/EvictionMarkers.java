@@ -1,21 +1,18 @@
 package io.holdfast.spring;
 
 import io.holdfast.client.EntryOptions;
-import io.holdfast.client.HoldfastException;
 import io.holdfast.client.SharedCache;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Detects evictions since the start of a transaction. A transaction can load data as old as itself, from its snapshot or
- * persistence context, whereas a fill lease detects only evictions since the cache miss.
+ * Detects changes since the start of a transaction or persistence context, which can supply data as old as itself. A fill
+ * lease or a placeholder detects only changes since the cache miss.
  *
- * <p>Each eviction first rewrites a marker entry, chosen by the hash of the key. If this process knew the marker's current
- * version before a transaction began, the key has not been evicted since. No clocks of different hosts are compared.
+ * <p>Each put and eviction first rewrites a marker entry, chosen by the hash of the key. If this process knew the marker's
+ * current version before that start, the key has not changed since. No clocks of different hosts are compared.
  */
 final class EvictionMarkers {
 
@@ -23,10 +20,8 @@ final class EvictionMarkers {
     private static final String PREFIX = "#evicted-";
     private static final String ALL_KEYS = PREFIX + "all";
 
-    /** Markers never expire. They have no tag, so they survive the clearing of the Spring cache. */
-    private static final EntryOptions OPTIONS = EntryOptions.defaults().ttl(Duration.ZERO);
-
-    private static final Logger LOG = LoggerFactory.getLogger(HoldfastCache.class);
+    /** Markers outlast transactions. They have no tag, so they survive the clearing of the Spring cache. */
+    private static final EntryOptions OPTIONS = EntryOptions.defaults().ttl(Duration.ofDays(1));
 
     private record KnownVersion(long version, long sinceNanos) {}
 
@@ -37,7 +32,7 @@ final class EvictionMarkers {
         this.cache = cache;
     }
 
-    void beforeEviction(CacheKey key) {
+    void beforeChange(CacheKey key) {
         rewrite(markerOf(key));
     }
 
@@ -46,12 +41,7 @@ final class EvictionMarkers {
     }
 
     private void rewrite(String marker) {
-        try {
-            knownSince(marker, cache.put(marker, CacheEntryFormat.PLACEHOLDER, OPTIONS));
-        } catch (HoldfastException e) { // the eviction can still succeed, for example in a full cache
-            LOG.warn(
-                    "Cache {} could not record an eviction for running transactions: {}", cache.name(), e.getMessage());
-        }
+        knownSince(marker, cache.put(marker, CacheEntryFormat.PLACEHOLDER, OPTIONS));
     }
 
     /** The caller must already have a fill lease or an entry version, which detects evictions after this call. */

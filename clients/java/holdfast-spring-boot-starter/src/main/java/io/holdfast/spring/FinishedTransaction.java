@@ -21,6 +21,7 @@ final class FinishedTransaction implements TransactionSynchronization {
 
     private final TransactionExecution transaction;
     private Map<Object, Object> resources = Map.of();
+    private boolean isCommitted;
 
     private FinishedTransaction(TransactionExecution transaction) {
         this.transaction = transaction;
@@ -29,6 +30,13 @@ final class FinishedTransaction implements TransactionSynchronization {
     /** Observes a transaction that has just begun. */
     static void observe(TransactionExecution transaction) {
         TransactionSynchronizationManager.registerSynchronization(new FinishedTransaction(transaction));
+    }
+
+    /** Returns whether the active transaction is running its after-commit callbacks, or {@linkplain #isJoined has completed}. */
+    static boolean isCurrent() {
+        return isJoined()
+                || TransactionSynchronizationManager.getSynchronizations().stream()
+                        .anyMatch(each -> each instanceof FinishedTransaction finished && finished.isCommitted);
     }
 
     /** Returns whether the active transaction has completed. A new transaction would have bound its own resource. */
@@ -46,6 +54,11 @@ final class FinishedTransaction implements TransactionSynchronization {
     @Override
     public int getOrder() {
         return HIGHEST_PRECEDENCE;
+    }
+
+    @Override
+    public void afterCommit() {
+        isCommitted = true;
     }
 
     @Override

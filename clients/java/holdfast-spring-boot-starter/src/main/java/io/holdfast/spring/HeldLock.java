@@ -2,19 +2,26 @@ package io.holdfast.spring;
 
 import io.holdfast.client.GrantLostException;
 import io.holdfast.client.HoldfastLock;
+import io.holdfast.client.LockObserver;
 import java.time.Duration;
 import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.Assert;
 
-/** One acquisition by a {@link LockScope}. Until it is released, all transactions of its thread depend on it. */
+/** One acquisition by a {@link LockScope}, or one whose unlock is deferred. Until it is released, all transactions of its thread depend on it. */
 final class HeldLock {
 
+    private static final Logger LOG = LoggerFactory.getLogger(WithLock.class);
     private static final ThreadLocal<Deque<HeldLock>> OF_THREAD = ThreadLocal.withInitial(ConcurrentLinkedDeque::new);
-    private static final ScopedValue<HoldfastLock> ACQUIRING = ScopedValue.newInstance();
+
+    /** Distinguishes the calls of this class from an application's direct calls of a lock. */
+    private static final ScopedValue<HoldfastLock> OWN_CALL = ScopedValue.newInstance();
 
     final HoldfastLock lock;
     final long token;
@@ -23,15 +30,13 @@ final class HeldLock {
     /** Kept because a JTA transaction can complete on another thread. */
     private final Deque<HeldLock> ownerLocks = OF_THREAD.get();
 
-    private final Runnable leaveSection;
-
     private boolean hasCommitted;
 
     private HeldLock(HoldfastLock lock, boolean isReentry) {
         this.lock = lock;
         this.isReentry = isReentry;
         token = lock.token();
-        leaveSection = isReentry ? () -> {} : LockedSections.ofThread().enter(lock.name());
+        ownerLocks.add(this);
     }
 
     static HeldLock acquire(HoldfastLock lock, Duration wait) {
@@ -40,7 +45,7 @@ final class HeldLock {
                 .findFirst();
         earlier.ifPresent(HeldLock::requireHeld); // a retry must not replace the lock that its caller has lost
         try {
-            ScopedValue.where(ACQUIRING, lock).call(() -> {
+            ScopedValue.where(OWN_CALL, lock).call(() -> {
                 lock.lockWithin(wait);
                 return lock;
             });
@@ -48,14 +53,33 @@ final class HeldLock {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while waiting for the lock " + lock.name(), e);
         }
-        var held = new HeldLock(lock, earlier.isPresent());
-        held.ownerLocks.add(held);
-        return held;
+        return new HeldLock(lock, earlier.isPresent());
     }
 
-    /** Distinguishes these acquisitions from an application's direct calls of a lock. */
-    static boolean isAcquiring() {
-        return ACQUIRING.isBound();
+    /** Returns the observer that gives an application's direct calls of a lock the guarantees of a {@link LockScope}. */
+    static LockObserver observer() {
+        return new LockObserver() {
+            @Override
+            public Runnable acquired(String name) {
+                if (!OWN_CALL.isBound()) {
+                    EarlierReads.refresh(List.of(name));
+                }
+                return () -> {};
+            }
+
+            @Override
+            public boolean defersUnlock(HoldfastLock lock) {
+                boolean isDeferred = !OWN_CALL.isBound() && Transactions.mayWrite();
+                if (isDeferred) {
+                    new HeldLock(lock, false).releaseAfterTransaction();
+                }
+                return isDeferred;
+            }
+        };
+    }
+
+    boolean hasCommitted() {
+        return hasCommitted;
     }
 
     static boolean existsOnThread() {
@@ -85,16 +109,14 @@ final class HeldLock {
 
     void release() {
         ownerLocks.remove(this);
-        leaveSection.run();
         try {
-            lock.unlock();
+            ScopedValue.where(OWN_CALL, lock).run(lock::unlock);
         } catch (GrantLostException e) {
             if (!hasCommitted) {
                 throw e;
             }
             // An exception would make the caller repeat committed work.
-            LockWarnings.LOG.error(
-                    "Lock {} was lost, possibly before its transaction committed: {}", lock.name(), e.getMessage());
+            LOG.error("Lock {} was lost, possibly before its transaction committed: {}", lock.name(), e.getMessage());
         }
     }
 
@@ -118,7 +140,7 @@ final class HeldLock {
             try {
                 held.release();
             } catch (GrantLostException e) {
-                LockWarnings.LOG.debug("Lock {} was lost in a transaction without a committed write", held.lock.name());
+                LOG.debug("Lock {} was lost in a transaction without a committed write", held.lock.name());
             }
         }
     }

@@ -19,7 +19,7 @@ import org.springframework.util.ClassUtils;
 /** Replaces Hibernate's collections and proxies, without ever loading one. It also works if Hibernate is absent. */
 final class HibernateValues {
 
-    static final boolean IS_PRESENT = ClassUtils.isPresent(
+    private static final boolean IS_PRESENT = ClassUtils.isPresent(
             "org.hibernate.collection.spi.PersistentCollection", HibernateValues.class.getClassLoader());
 
     private HibernateValues() {}
@@ -29,12 +29,12 @@ final class HibernateValues {
     }
 
     /** Returns the entity of a proxy, a JDK copy of a persistent collection, or else the value itself. */
-    static Object unwrap(Object value) {
+    static @Nullable Object unwrap(@Nullable Object value) {
         if (IS_PRESENT && value instanceof HibernateProxy proxy) {
             requireLoaded(proxy, proxy.getHibernateLazyInitializer().getEntityName());
             return Hibernate.unproxy(proxy);
         }
-        return isCollection(value) ? copy(value, true) : value;
+        return value != null && isCollection(value) ? copy(value, true) : value;
     }
 
     /** @param keepsComparator false if the field does not need the comparator, which may be impossible to cache */

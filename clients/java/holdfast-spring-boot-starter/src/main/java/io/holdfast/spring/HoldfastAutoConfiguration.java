@@ -2,8 +2,10 @@ package io.holdfast.spring;
 
 import io.holdfast.client.Holdfast;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import jakarta.persistence.EntityManager;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -15,7 +17,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
+import org.springframework.orm.jpa.AbstractEntityManagerFactoryBean;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 
 /** Auto-configures the client, which connects on first use and is closed with the application context. */
 @AutoConfiguration(after = SslAutoConfiguration.class)
@@ -47,6 +51,12 @@ public final class HoldfastAutoConfiguration {
         return new CacheWatches(beans, properties.namePrefix());
     }
 
+    /** Covers a {@link HoldfastCacheManager} that is not a bean, such as one inside a composite manager. */
+    @Bean
+    static SmartInitializingSingleton holdfastCacheableResolver(ConfigurableListableBeanFactory beans) {
+        return () -> CacheableResolver.install(beans);
+    }
+
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(TransactionExecutionListener.class)
     static class TransactionSupport {
@@ -55,6 +65,21 @@ public final class HoldfastAutoConfiguration {
         static TransactionObserver holdfastTransactionObserver() {
             return new TransactionObserver();
         }
+
+        @Bean
+        static SmartInitializingSingleton holdfastListenerRollback(ListableBeanFactory beans) {
+            return () -> beans.getBeanProvider(TransactionAspectSupport.class).forEach(ListenerRollback::install);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass({AbstractEntityManagerFactoryBean.class, EntityManager.class})
+    static class JpaSupport {
+
+        @Bean
+        static EntityManagerClock holdfastEntityManagerClock() {
+            return new EntityManagerClock();
+        }
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -62,15 +87,13 @@ public final class HoldfastAutoConfiguration {
     static class Metrics {
 
         @Bean
-        MeterBinder holdfastClientMeters(
-                ListableBeanFactory beans, ClientFactory factory, HoldfastClientProperties properties) {
-            return registry -> {
-                beans.getBeansOfType(Holdfast.class, false, true)
-                        .forEach((name, client) -> new ClientMeters(name, client).bindTo(registry));
-                if (properties.shedlock().hasOwnSession()) {
+        MeterBinder holdfastClientMeters(ListableBeanFactory beans, ClientFactory factory) {
+            return registry -> beans.getBeansOfType(Holdfast.class, false, true).forEach((name, client) -> {
+                new ClientMeters(name, client).bindTo(registry);
+                if (factory.hasCreated(client) && beans.containsBean("holdfastLockProvider")) {
                     new ClientMeters("shedlock", factory.shedLockClient()).bindTo(registry);
                 }
-            };
+            });
         }
     }
 }

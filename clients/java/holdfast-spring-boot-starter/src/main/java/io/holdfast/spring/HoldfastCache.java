@@ -3,9 +3,9 @@ package io.holdfast.spring;
 import io.holdfast.client.CacheEntry;
 import io.holdfast.client.Content;
 import io.holdfast.client.SharedCache;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.springframework.cache.Cache;
 import org.springframework.core.ResolvableType;
@@ -22,32 +22,39 @@ final class HoldfastCache implements Cache {
     private final String name;
     private final CacheExecutors executors;
     private final CacheLoads loads;
-    private final Consumer<String> onWrite;
     private final ResolvableType valueType;
 
-    /** @param onWrite receives the name of the cache for each put, eviction and load */
-    HoldfastCache(String name, CacheStore store, CacheExecutors executors, Consumer<String> onWrite) {
+    /** Whether this is the view for one call of a {@code @Cacheable} method, whose put stores the result of its miss. */
+    private final boolean isForLoad;
+
+    /** The version that the result of the miss must replace; null if it must not be cached. */
+    private volatile Long reserved;
+
+    HoldfastCache(String name, CacheStore store, CacheExecutors executors) {
         this.name = name;
         this.store = store;
         this.executors = executors;
-        this.onWrite = onWrite;
         writes = new CacheWriteQueue(name, executors.requests);
         loads = new CacheLoads(store, executors);
         valueType = ResolvableType.NONE;
+        isForLoad = false;
     }
 
     private HoldfastCache(HoldfastCache cache, ResolvableType valueType) {
         name = cache.name;
         store = cache.store;
         executors = cache.executors;
-        onWrite = cache.onWrite;
         writes = cache.writes;
         loads = cache.loads;
         this.valueType = valueType;
+        isForLoad = true;
     }
 
-    /** Returns a view of this cache in which values of other types are misses. */
-    HoldfastCache expecting(ResolvableType type) {
+    /**
+     * Returns a view for one lookup and the put that may follow it. Values of other types are misses, and the put has no
+     * effect if the key has changed since the lookup.
+     */
+    HoldfastCache forLoad(ResolvableType type) {
         return new HoldfastCache(this, type);
     }
 
@@ -64,7 +71,10 @@ final class HoldfastCache implements Cache {
     @Override
     public ValueWrapper get(Object key) {
         var cacheKey = afterQueuedWrites(CacheKey.of(key));
-        return isChangedInTransaction(cacheKey) ? decode(cacheKey, transaction().get(cacheKey)) : read(cacheKey);
+        var transaction = transaction();
+        return transaction != null && transaction.hasChanged(cacheKey)
+                ? decode(cacheKey, transaction.get(cacheKey))
+                : read(cacheKey, transaction, EarlierReads::startNanos);
     }
 
     @Override
@@ -82,42 +92,38 @@ final class HoldfastCache implements Cache {
     public <T> T get(Object key, Callable<T> loader) {
         var cacheKey = afterQueuedWrites(CacheKey.of(key));
         Supplier<T> unchecked = () -> {
-            onWrite.accept(name);
             try {
                 return loader.call();
             } catch (Exception e) {
                 throw new ValueRetrievalException(key, loader, e);
             }
         };
-        var transaction = transaction();
-        if (transaction != null && transaction.hasChanged(cacheKey)) {
-            var hit = decode(cacheKey, transaction.get(cacheKey));
-            return hit == null ? unchecked.get() : cast(hit.get());
+        if (isChangedInTransaction(cacheKey)) {
+            return cast(getOrLoad(key, unchecked));
         }
-        boolean maySeeUncommittedData = transaction != null && !transaction.isReadOnly();
+        Supplier<Object> withoutLease = () -> loads.getWithoutLease(
+                cacheKey,
+                () -> store.format.decode(
+                        cacheKey, fresh(cacheKey, store.getIncludingStale(cacheKey), transaction()), valueType),
+                () -> getOrLoad(key, unchecked),
+                () -> Transactions.isActive()
+                        ? transaction().filled(cacheKey)
+                        : CompletableFuture.completedFuture(null));
+        // The value may be uncommitted, and holding a fill lease until the commit would block other readers.
         return cast(
-                maySeeUncommittedData
-                        ? getOrLoadDeferred(cacheKey, unchecked, transaction)
-                        : loads.get(
-                                cacheKey,
-                                valueType,
-                                unchecked,
-                                transaction == null ? any -> true : transaction::mayCache));
+                isInReadWriteTransaction()
+                        ? withoutLease.get()
+                        : loads.get(cacheKey, valueType, unchecked, withoutLease));
     }
 
-    /** Detects evictions by the entry's version, because holding a fill lease until the commit would block other readers. */
-    private Object getOrLoadDeferred(CacheKey key, Supplier<?> loader, CacheTransaction transaction) {
-        var entry = store.get(key);
-        var hit =
-                decode(key, entry.map(found -> transaction.withFill(key, found)).orElse(null));
+    private Object getOrLoad(Object key, Supplier<?> loader) {
+        var view = forLoad(valueType);
+        var hit = view.get(key);
         if (hit != null) {
             return hit.get();
         }
-        long version = entry.map(CacheEntry::version).orElseGet(() -> store.reserve(key));
         var value = loader.get();
-        if (transaction.mayCache(key)) {
-            transaction.fill(key, store.format.encode(key, value), version);
-        }
+        view.put(key, value);
         return value;
     }
 
@@ -128,8 +134,9 @@ final class HoldfastCache implements Cache {
             return CompletableFuture.completedFuture(
                     decode(cacheKey, transaction().get(cacheKey)));
         }
-        return executors.onCallbackThread(
-                writes.pending(cacheKey.slot()).thenApplyAsync(unused -> read(cacheKey), executors.requests));
+        var readNanos = EarlierReads.startNanos(); // the method runs on this thread if the response is fast enough
+        return executors.onCallbackThread(writes.pending(cacheKey.slot())
+                .thenApplyAsync(unused -> read(cacheKey, null, () -> readNanos), executors.requests));
     }
 
     @Override
@@ -146,7 +153,24 @@ final class HoldfastCache implements Cache {
     @Override
     public void put(Object key, Object value) {
         var cacheKey = CacheKey.of(key);
-        write(cacheKey, store.format.encode(cacheKey, value));
+        if (!isForLoad) {
+            write(cacheKey, store.format.encode(cacheKey, value));
+        } else if (reserved != null) {
+            fill(cacheKey, store.format.encode(cacheKey, value), reserved);
+        }
+    }
+
+    private void fill(CacheKey key, Content content, long version) {
+        if (content == null) {
+            return;
+        }
+        if (isInReadWriteTransaction()) {
+            transaction().fill(key, content, version);
+        } else if (!executors.isNonBlockingThread()) {
+            executors.runBlocking(() -> store.fill(key, version, content));
+        } else if (!writes.isFull()) {
+            writes.add(key.slot(), () -> store.fill(key, version, content));
+        }
     }
 
     @Override
@@ -155,7 +179,6 @@ final class HoldfastCache implements Cache {
     }
 
     private void write(CacheKey key, Content content) {
-        onWrite.accept(name);
         var transaction = transaction();
         if (transaction != null) {
             transaction.write(afterQueuedWrites(key), content);
@@ -186,21 +209,25 @@ final class HoldfastCache implements Cache {
         boolean isStored = entry.isPresent()
                 ? store.replace(cacheKey, entry.get().version(), content)
                 : store.putIfAbsent(cacheKey, content);
-        return isStored ? null : read(cacheKey);
+        return isStored
+                ? null
+                : decode(cacheKey, store.get(cacheKey).map(CacheEntry::value).orElse(null));
     }
 
     /** Evicts immediately, and again after a commit, because other threads can reload the old value until then. */
     @Override
     public boolean evictIfPresent(Object key) {
-        onWrite.accept(name);
         var cacheKey = afterQueuedWrites(CacheKey.of(key));
         var transaction = transaction();
         if (transaction != null) {
             transaction.write(cacheKey, null);
         }
-        var previous = store.get(cacheKey).map(CacheEntry::value).orElse(null);
-        store.write(cacheKey, null); // also without an entry, to cancel a load in progress
-        return store.format.decode(cacheKey, previous, ResolvableType.NONE) != null;
+        try {
+            var previous = store.get(cacheKey).map(CacheEntry::value).orElse(null);
+            return store.format.decode(cacheKey, previous, ResolvableType.NONE) != null;
+        } finally {
+            store.write(cacheKey, null); // also without an entry, to cancel a load in progress
+        }
     }
 
     @Override
@@ -219,7 +246,6 @@ final class HoldfastCache implements Cache {
     /** Clears immediately, and again after a commit. Returns false, because the number of entries is unknown. */
     @Override
     public boolean invalidate() {
-        onWrite.accept(name);
         var transaction = transaction();
         if (transaction != null) {
             transaction.clear();
@@ -235,7 +261,11 @@ final class HoldfastCache implements Cache {
     }
 
     private CacheTransaction transaction() {
-        return store.isTransactionAware() ? CacheTransaction.current(store) : null;
+        return Transactions.isActive() ? CacheTransaction.current(store) : null;
+    }
+
+    private boolean isInReadWriteTransaction() {
+        return Transactions.isActive() && !transaction().isReadOnly();
     }
 
     private boolean isChangedInTransaction(CacheKey key) {
@@ -243,8 +273,22 @@ final class HoldfastCache implements Cache {
         return transaction != null && transaction.hasChanged(key);
     }
 
-    private ValueWrapper read(CacheKey key) {
-        return decode(key, store.get(key).map(CacheEntry::value).orElse(null));
+    private ValueWrapper read(CacheKey key, CacheTransaction transaction, Supplier<Long> readNanos) {
+        var entry = store.getIncludingStale(key);
+        var hit = decode(key, fresh(key, entry, transaction));
+        if (hit == null && isForLoad) {
+            long version = store.reserve(key, entry);
+            reserved = store.mayCache(key, readNanos.get()) ? version : null;
+        }
+        return hit;
+    }
+
+    /** No lambda may capture the transaction, because its class requires spring-tx. */
+    private static Content fresh(CacheKey key, Optional<CacheEntry> entry, CacheTransaction transaction) {
+        if (entry.isEmpty() || entry.get().isStale()) {
+            return null;
+        }
+        return transaction == null ? entry.get().value() : transaction.withFill(key, entry.get());
     }
 
     private ValueWrapper decode(CacheKey key, Content entry) {

@@ -11,21 +11,21 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
-/** Configures a {@link HoldfastCacheManager} if it is enabled and the application defines no cache manager. */
+/** Configures a {@link HoldfastCacheManager} unless the application has chosen another cache manager. */
 @AutoConfiguration(
         after = HoldfastAutoConfiguration.class,
         beforeName = "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration")
-@ConditionalOnProperty(name = "holdfast.client.cache.enabled", havingValue = "true")
+@Conditional(CacheCondition.class)
 @ConditionalOnMissingBean(value = CacheManager.class, name = "cacheResolver")
 @EnableConfigurationProperties({HoldfastClientProperties.class, HoldfastCacheProperties.class})
 public final class HoldfastCacheAutoConfiguration {
@@ -63,11 +63,7 @@ public final class HoldfastCacheAutoConfiguration {
                 .classLoader(beans.getBeanClassLoader())
                 .cacheNames(names.orElse(List.of()))
                 .disabled("none".equalsIgnoreCase(environment.getProperty("spring.cache.type")))
-                .onFirstUse(cache -> {
-                    IgnoredCacheSettings.checkCase(
-                            cache.getName(), properties.caches().keySet());
-                    listeners.ifAvailable(listener -> listener.accept(cache));
-                });
+                .onFirstUse(cache -> listeners.ifAvailable(listener -> listener.accept(cache)));
         if (AutoConfigurationPackages.has(beans)) {
             builder.packages(AutoConfigurationPackages.get(beans));
         }

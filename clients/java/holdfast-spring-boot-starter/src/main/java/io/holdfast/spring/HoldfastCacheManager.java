@@ -17,16 +17,17 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
-import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.support.NoOpCache;
 import org.springframework.util.ClassUtils;
 
 /**
  * A {@link CacheManager} whose caches are stored in the cluster. A hit equals the value that was put; a value that cannot be
- * restored is not cached. With {@code @Cacheable(sync = true)}, one caller in the cluster loads a missing value, and the value
- * is not cached if its key was evicted during the load.
+ * restored is not cached. Changes in a transaction take effect after its commit. The result of a
+ * cached method is not stored if its key has changed during the call. With {@code @Cacheable(sync = true)}, one caller in the
+ * cluster loads a missing value.
  *
  * <p>Caches are created on first use. This class is thread-safe.
  */
@@ -39,8 +40,6 @@ public final class HoldfastCacheManager
     private final Holdfast holdfast;
     private final String namePrefix;
     private final Duration initialTtl;
-    private final boolean isTransactionAware;
-    private final Consumer<String> onWrite;
     private final CacheOptions defaults;
     private final Map<String, CacheOptions> options;
     private final CacheCodec defaultCodec;
@@ -49,7 +48,7 @@ public final class HoldfastCacheManager
     private BeanFactory beanFactory;
 
     /**
-     * Creates a cache manager with default options that is not transaction-aware.
+     * Creates a cache manager with default options.
      *
      * @param prefix the prefix of the cache names in the cluster
      * @param ttl the time to live of caches that this manager creates, or null for the cluster's default
@@ -66,14 +65,9 @@ public final class HoldfastCacheManager
         holdfast = builder.holdfast;
         namePrefix = builder.namePrefix;
         initialTtl = builder.initialTtl;
-        isTransactionAware = Boolean.TRUE.equals(builder.isTransactionAware);
-        var earlyWrite = new TransactionWarning(
-                "Cache {} was changed inside a transaction, so it can keep outdated or rolled-back values;"
-                        + " set holdfast.client.cache.transaction-aware to true, or to false to accept that");
-        onWrite = builder.isTransactionAware == null ? earlyWrite::report : name -> {};
         defaults = builder.defaults;
         options = Map.copyOf(builder.options);
-        defaultCodec = new DefaultCacheCodec(builder.packages, builder.classLoader, builder.supportsJpa);
+        defaultCodec = new DefaultCacheCodec(builder.packages, builder.classLoader);
         executors = new CacheExecutors(builder.classLoader);
         listener = builder.listener;
     }
@@ -97,17 +91,14 @@ public final class HoldfastCacheManager
     }
 
     private HoldfastCache create(String name) {
-        var chosen = options.getOrDefault(name, defaults);
+        // The name of an environment variable has no case.
+        var similar = options.keySet().stream().filter(name::equalsIgnoreCase).findFirst();
+        var chosen = options.getOrDefault(name, similar.map(options::get).orElse(defaults));
         var format = new CacheEntryFormat(
                 name, Objects.requireNonNullElse(chosen.codec, defaultCodec), chosen.cacheNullValues);
-        var store = new CacheStore(
-                holdfast.cache(namePrefix + name),
-                format,
-                initialTtl,
-                chosen,
-                isTransactionAware,
-                holdfast.requestLimit());
-        return new HoldfastCache(name, store, executors, onWrite);
+        var store =
+                new CacheStore(holdfast.cache(namePrefix + name), format, initialTtl, chosen, holdfast.requestLimit());
+        return new HoldfastCache(name, store, executors);
     }
 
     /** Returns the {@linkplain Builder#cacheNames declared names}, and those of the caches returned so far. */
@@ -121,11 +112,11 @@ public final class HoldfastCacheManager
         this.beanFactory = beanFactory;
     }
 
-    /** Makes cached methods treat an entry that does not have their return type as a miss. */
+    /** Makes cached methods store their results conditionally, and treat an entry of another type as a miss. */
     @Override
     public void afterSingletonsInstantiated() {
-        if (beanFactory != null) {
-            beanFactory.getBeanProvider(CacheAspectSupport.class).forEach(CachedReturnTypes::install);
+        if (beanFactory instanceof ConfigurableBeanFactory beans) {
+            CacheableResolver.install(beans);
         }
     }
 
@@ -145,8 +136,6 @@ public final class HoldfastCacheManager
         private final Map<String, CacheOptions> options = new HashMap<>();
         private String namePrefix = "";
         private Duration initialTtl = Duration.ofHours(1);
-        private Boolean isTransactionAware;
-        private boolean supportsJpa;
         private boolean isDisabled;
         private CacheOptions defaults = CacheOptions.defaults();
         private ClassLoader classLoader = ClassUtils.getDefaultClassLoader();
@@ -185,32 +174,13 @@ public final class HoldfastCacheManager
             return this;
         }
 
-        /**
-         * Sets whether puts and evictions in a transaction are deferred until it has committed. If this is not set, they
-         * are not deferred, and the first one logs a warning.
-         */
-        public Builder transactionAware(boolean transactionAware) {
-            isTransactionAware = transactionAware;
-            return this;
-        }
-
-        /**
-         * Sets whether the default codec caches Hibernate's loaded collections and proxies, and refuses unloaded ones
-         * without loading them. The default is false, because an application may depend on what happens otherwise: an
-         * entity with a list is never cached, so it stays managed, and the lazy collections of an entity are loaded.
-         */
-        public Builder jpaEntities(boolean jpaEntities) {
-            supportsJpa = jpaEntities;
-            return this;
-        }
-
         /** Sets the options of caches that have none of their own. */
         public Builder defaults(CacheOptions cacheOptions) {
             defaults = Objects.requireNonNull(cacheOptions, "cacheOptions");
             return this;
         }
 
-        /** Sets the options of the cache with the given name, which does not include the prefix. */
+        /** Sets the options of the cache with the given name, which does not include the prefix. An exact match takes precedence over one in another case. */
         public Builder cache(String name, CacheOptions cacheOptions) {
             options.put(name, Objects.requireNonNull(cacheOptions, "cacheOptions"));
             return this;
@@ -234,18 +204,8 @@ public final class HoldfastCacheManager
             return this;
         }
 
-        /**
-         * Builds the cache manager.
-         *
-         * @throws IllegalStateException if it is to be transaction-aware and spring-tx is missing
-         */
+        /** Builds the cache manager. */
         public HoldfastCacheManager build() {
-            if (Boolean.TRUE.equals(isTransactionAware)
-                    && !ClassUtils.isPresent("org.springframework.transaction.TransactionManager", classLoader)) {
-                throw new IllegalStateException(
-                        "transaction-aware caches require org.springframework:spring-tx; add the"
-                                + " dependency or disable holdfast.client.cache.transaction-aware");
-            }
             return new HoldfastCacheManager(this);
         }
     }

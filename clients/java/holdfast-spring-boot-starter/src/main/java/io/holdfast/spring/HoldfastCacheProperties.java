@@ -3,6 +3,7 @@ package io.holdfast.spring;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -11,22 +12,18 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 /**
  * The properties of cached methods.
  *
- * @param enabled whether the results of cached methods are stored in the cluster
+ * @param enabled whether the results of cached methods are stored in the cluster; by default they are, unless
+ *     spring.cache.type names another provider or a distributed one is on the class path
  * @param ttl the time to live of caches that the application creates; existing caches keep theirs; 0 for no expiry
  * @param packages the packages whose classes may be cached, in addition to those of the application
- * @param jpaEntities whether Hibernate's loaded collections and proxies are cached, and unloaded ones are never loaded
- * @param transactionAware whether puts and evictions in a transaction are deferred until it has committed; if unset,
- *     they are not, and the first one logs a warning
  * @param defaults the options of all caches
  * @param caches the options of individual caches by name, which override the defaults
  */
 @ConfigurationProperties(HoldfastCacheProperties.PREFIX)
 record HoldfastCacheProperties(
-        @DefaultValue("false") boolean enabled,
+        @Nullable Boolean enabled,
         @DefaultValue("1h") Duration ttl,
         @DefaultValue List<String> packages,
-        @DefaultValue("false") boolean jpaEntities,
-        Boolean transactionAware,
         @DefaultValue Options defaults,
         @DefaultValue Map<String, Options> caches) {
 
@@ -73,10 +70,7 @@ record HoldfastCacheProperties(
 
     void applyTo(HoldfastCacheManager.Builder builder, BeanFactory beans) {
         var inherited = defaults.override(CacheOptions.defaults(), ".defaults", beans);
-        builder.initialTtl(ttl).packages(packages).jpaEntities(jpaEntities).defaults(inherited);
-        if (transactionAware != null) {
-            builder.transactionAware(transactionAware);
-        }
+        builder.initialTtl(ttl).packages(packages).defaults(inherited);
         caches.forEach((name, options) -> builder.cache(name, options.override(inherited, ".caches." + name, beans)));
     }
 }

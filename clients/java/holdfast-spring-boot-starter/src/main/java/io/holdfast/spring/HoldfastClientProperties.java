@@ -40,7 +40,6 @@ record HoldfastClientProperties(
         @DefaultValue("") String namePrefix,
         @DefaultValue("") String queuePrefix,
         @DefaultValue Session session,
-        @DefaultValue ShedLock shedlock,
         @DefaultValue List<QueueProperties> queues,
         @DefaultValue Listener listener,
         @DefaultValue Map<String, ListenerOverrides> listeners) {
@@ -63,25 +62,6 @@ record HoldfastClientProperties(
             String name,
             @DefaultValue("15s") Duration ttl,
             @DefaultValue("0s") Duration lockDelay) {}
-
-    /**
-     * Settings of the ShedLock provider.
-     *
-     * @param expiry When the lock of a crashed or disconnected instance expires.
-     */
-    record ShedLock(@DefaultValue("session") Expiry expiry) {
-
-        enum Expiry {
-            /** After the session TTL. */
-            SESSION,
-            /** After {@code lockAtMostFor}, but at most an hour after the last contact. */
-            LOCK_AT_MOST_FOR
-        }
-
-        boolean hasOwnSession() {
-            return expiry == Expiry.LOCK_AT_MOST_FOR;
-        }
-    }
 
     /**
      * Settings of all queue listeners.

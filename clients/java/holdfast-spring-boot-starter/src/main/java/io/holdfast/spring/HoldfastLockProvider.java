@@ -17,9 +17,8 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 /**
  * A ShedLock provider backed by Holdfast locks.
  *
- * <p>A lock expires after {@code lockAtMostFor} or with the client's session, whichever comes first. For locks that
- * outlast a crash or an outage, use a client with a long session TTL. The cluster enforces {@code lockAtLeastFor} even
- * after the session has ended.
+ * <p>As with ShedLock's database providers, a job excludes others until it ends or {@code lockAtMostFor} has elapsed, even
+ * if its instance crashes or is disconnected; in that case for a day at most. The same holds for {@code lockAtLeastFor}.
  *
  * <p>The loss of a lock is logged. If it occurs before {@code lockAtMostFor} has elapsed, a job that runs through {@code
  * SchedulerLock} or a {@link LockingTaskExecutor} is also interrupted.
@@ -32,8 +31,13 @@ public final class HoldfastLockProvider implements ExtensibleLockProvider {
     /** The minimum lease; the server treats zero as no lease. */
     private static final Duration LEASE_MIN = Duration.ofMillis(1);
 
+    private static final Duration SESSION_TTL_MIN = Duration.ofSeconds(2);
+
     private final Locks locks;
     private final String prefix;
+
+    /** The time to live of the client's session, or the minimum if it is unknown. */
+    private final Duration sessionTtl;
 
     /** Creates a provider that uses job names as lock names. */
     public HoldfastLockProvider(Holdfast holdfast) {
@@ -46,8 +50,13 @@ public final class HoldfastLockProvider implements ExtensibleLockProvider {
      * @param prefix separates these locks from those of other applications
      */
     public HoldfastLockProvider(Holdfast holdfast, String prefix) {
+        this(holdfast, prefix, SESSION_TTL_MIN);
+    }
+
+    HoldfastLockProvider(Holdfast holdfast, String prefix, Duration sessionTtl) {
         locks = holdfast.locks();
         this.prefix = prefix;
+        this.sessionTtl = sessionTtl;
     }
 
     @Override
@@ -60,17 +69,25 @@ public final class HoldfastLockProvider implements ExtensibleLockProvider {
         if (configuration.getLockAtLeastFor().compareTo(Duration.ZERO) > 0) {
             options = options.minHold(configuration.getLockAtLeastFor());
         }
+        // The reservation comes first, because a lock that was acquired in vain would keep its minimum hold.
+        var reservation = new JobReservation(locks, prefix + configuration.getName(), sessionTtl);
+        Optional<Hold> hold = Optional.empty();
         try {
-            return locks.tryAcquire(Set.of(prefix + configuration.getName()), options)
-                    .map(hold -> {
-                        var job = new JobExecution(configuration.getName());
-                        hold.onLost(job::onLost);
-                        return new TaskLock(configuration, hold, job, hasLease);
-                    });
+            if (reservation.tryAcquire(lease(configuration))) {
+                hold = locks.tryAcquire(Set.of(prefix + configuration.getName()), options);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Optional.empty();
+        } finally {
+            if (hold.isEmpty()) {
+                reservation.release();
+            }
         }
+        return hold.flatMap(held -> {
+            var job = new JobExecution(configuration.getName());
+            held.onLost(job::onLost);
+            return new TaskLock(configuration, held, reservation, job, hasLease).reserve();
+        });
     }
 
     private static Duration lease(LockConfiguration configuration) {
@@ -84,12 +101,34 @@ public final class HoldfastLockProvider implements ExtensibleLockProvider {
         private final Hold hold;
         private final JobExecution job;
         private final boolean hasLease;
+        private final JobReservation reservation;
 
-        TaskLock(LockConfiguration configuration, Hold hold, JobExecution job, boolean hasLease) {
+        TaskLock(
+                LockConfiguration configuration,
+                Hold hold,
+                JobReservation reservation,
+                JobExecution job,
+                boolean hasLease) {
             super(configuration);
             this.hold = hold;
             this.job = job;
             this.hasLease = hasLease;
+            this.reservation = reservation;
+        }
+
+        /** Makes this lock outlast its session, or else releases it. */
+        Optional<SimpleLock> reserve() {
+            boolean isReserved = false;
+            try {
+                isReserved = reservation.tryExtend(lease(lockConfiguration));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } finally {
+                if (!isReserved) {
+                    doUnlock();
+                }
+            }
+            return isReserved ? Optional.of(this) : Optional.empty();
         }
 
         @Override
@@ -103,6 +142,8 @@ public final class HoldfastLockProvider implements ExtensibleLockProvider {
                 hold.close();
             } catch (GrantLostException e) {
                 job.onLost(e.loss());
+            } finally {
+                reservation.release();
             }
         }
 
@@ -119,7 +160,9 @@ public final class HoldfastLockProvider implements ExtensibleLockProvider {
             } catch (GrantLostException e) {
                 release();
             }
-            return hold.isHeld() ? Optional.of(new TaskLock(changed, hold, job, needsLease)) : Optional.empty();
+            return hold.isHeld()
+                    ? new TaskLock(changed, hold, reservation, job, needsLease).reserve()
+                    : Optional.empty();
         }
     }
 }

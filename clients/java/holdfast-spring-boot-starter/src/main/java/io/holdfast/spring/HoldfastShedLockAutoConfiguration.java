@@ -21,7 +21,11 @@ public final class HoldfastShedLockAutoConfiguration {
     @ConditionalOnMissingBean(LockProvider.class)
     HoldfastLockProvider holdfastLockProvider(
             Holdfast holdfast, ObjectProvider<ClientFactory> factory, HoldfastClientProperties properties) {
-        var client = properties.shedlock().hasOwnSession() ? factory.getObject().shedLockClient() : holdfast;
-        return new HoldfastLockProvider(client, properties.namePrefix());
+        var clients = factory.getIfAvailable();
+        // The connection of an application's own client is unknown, so it cannot have a second one.
+        return clients != null && clients.hasCreated(holdfast)
+                ? new HoldfastLockProvider(
+                        clients.shedLockClient(), properties.namePrefix(), ClientFactory.SESSION_TTL_MAX)
+                : new HoldfastLockProvider(holdfast, properties.namePrefix());
     }
 }

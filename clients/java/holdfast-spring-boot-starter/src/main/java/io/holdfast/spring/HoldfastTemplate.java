@@ -24,21 +24,33 @@ import org.springframework.util.Assert;
 public interface HoldfastTemplate {
 
     /**
-     * Sends one message immediately, even in a transaction.
+     * Sends one message.
      *
      * @return the message ID
      * @throws IllegalArgumentException if the body is null or cannot be written as JSON
+     * @throws IllegalStateException in a read-write transaction; use {@link #sendAfterCommit} or {@link #sendNow}
      */
     String send(String queue, Object body);
 
+    /** Like {@link #send}, but also in a transaction, whose rollback does not recall the message. */
+    default String sendNow(String queue, Object body) {
+        return send(queue, body);
+    }
+
     /**
-     * Sends any number of messages immediately, in as many requests as they need.
+     * Sends any number of messages, in as many requests as they need.
      *
      * @return the message IDs, in iteration order
      * @throws IllegalArgumentException if a body cannot be converted; nothing is sent
      * @throws io.holdfast.client.BatchException if individual messages were rejected
+     * @throws IllegalStateException in a read-write transaction; use {@link #sendAllAfterCommit} or {@link #sendAllNow}
      */
     List<String> sendAll(String queue, Collection<?> bodies);
+
+    /** Like {@link #sendAll}, but also in a transaction, whose rollback does not recall the messages. */
+    default List<String> sendAllNow(String queue, Collection<?> bodies) {
+        return sendAll(queue, bodies);
+    }
 
     /**
      * Sends a message after the current transaction has committed, or immediately if there is none. A rollback discards
@@ -73,14 +85,24 @@ public interface HoldfastTemplate {
      * Returns the topic with the given name, prefixed with {@code holdfast.client.queue-prefix}.
      *
      * @throws UnsupportedOperationException if an application's own implementation does not override this method
+     * @throws IllegalStateException in a read-write transaction; use {@link #publishAfterCommit} or {@link #publishNow}
      */
     default Topic topic(String name) {
         throw new UnsupportedOperationException(getClass().getName() + " must implement topic for publishing");
     }
 
-    /** Publishes one message immediately, even in a transaction. The topic must have a subscription. */
+    /**
+     * Publishes one message. The topic must have a subscription.
+     *
+     * @throws IllegalStateException in a read-write transaction; use {@link #publishAfterCommit} or {@link #publishNow}
+     */
     default Publication publish(String topic, String subject, Object body) {
         return topic(topic).publish(message(body).subject(subject));
+    }
+
+    /** Like {@link #publish}, but also in a transaction, whose rollback does not recall the message. */
+    default Publication publishNow(String topic, String subject, Object body) {
+        return publish(topic, subject, body);
     }
 
     /** Publishes a message after the current transaction has committed, like {@link #sendAfterCommit}. */
@@ -100,7 +122,10 @@ public interface HoldfastTemplate {
     /** Converts a body to a message, so that options such as a group or a delay can be set before it is sent. */
     Message message(Object body);
 
-    /** Returns the lock with the given name, prefixed with {@code holdfast.client.name-prefix}. */
+    /**
+     * Returns the lock with the given name, prefixed with {@code holdfast.client.name-prefix}. If it is unlocked in a
+     * read-write transaction, it is held until that completes.
+     */
     HoldfastLock lock(String name);
 
     /**
@@ -128,9 +153,7 @@ public interface HoldfastTemplate {
         Assert.hasText(name, "the lock name must not be empty");
         boolean isShared = LockScope.isShared(mode);
         try (var scope = LockScope.enter(List.of(name), key -> MockedTemplates.lock(this, key, isShared), wait)) {
-            var result = action.apply(scope.token());
-            LockWarnings.checkResult(result, action.getClass(), name);
-            return result;
+            return scope.requireComplete(action.apply(scope.token()));
         }
     }
 

@@ -4,7 +4,6 @@ import static io.holdfast.spring.HoldfastCacheProperties.PREFIX;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -13,8 +12,12 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.util.Assert;
 
-/** Warns about each cache setting that has no effect on the auto-configured {@link HoldfastCacheManager}. */
+/**
+ * Reports each cache setting that has no effect on the auto-configured {@link HoldfastCacheManager}. One that limits
+ * what is cached, or for how long, fails the startup, because callers would get values that it excludes.
+ */
 record IgnoredCacheSettings(ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans)
         implements SmartInitializingSingleton {
 
@@ -42,6 +45,10 @@ record IgnoredCacheSettings(ConfigurableEnvironment environment, ConfigurableLis
             "infinispan.config",
             PER_CACHE);
 
+    /** Matches the settings that fail the startup; a property is followed by its value. */
+    private static final Pattern LIMITING = Pattern.compile(
+            "time-to-live|expiration|expireAfter|refreshAfter|[.]key-prefix|cache-null-values=false|RedisCache");
+
     private static final Pattern OPTION =
             Pattern.compile("(?i)holdfast[._]client[._]cache[._]((caches|defaults)[._\\[].+)");
 
@@ -54,7 +61,7 @@ record IgnoredCacheSettings(ConfigurableEnvironment environment, ConfigurableLis
     public void afterSingletonsInstantiated() {
         var type = environment.getProperty("spring.cache.type", "");
         if (!type.isEmpty() && !type.equalsIgnoreCase("none")) {
-            warn("spring.cache.type", PREFIX + ".enabled");
+            report("spring.cache.type", type, PREFIX + ".enabled");
         }
         REPLACEMENTS.forEach(this::checkProperty);
         if (!beans.containsSingleton(JCacheRegistrar.BEAN)) {
@@ -73,41 +80,32 @@ record IgnoredCacheSettings(ConfigurableEnvironment environment, ConfigurableLis
     }
 
     private void checkProperty(String name, String replacement) {
-        if (environment.containsProperty("spring.cache." + name)) {
-            warn("spring.cache." + name, replacement);
+        var value = environment.getProperty("spring.cache." + name);
+        if (value != null) {
+            report("spring.cache." + name, value, replacement);
         }
     }
 
     private void checkBean(String type) {
         if (BootCache.hasBean(type, beans)) {
-            warn("The bean of type " + type, PER_CACHE);
+            report("The bean of type " + type, "", PER_CACHE);
         }
     }
 
-    private static void warn(String setting, String replacement) {
-        LOG.warn("{} has no effect on Holdfast's caches; remove it, and use {} instead", setting, replacement);
+    private static void report(String setting, String value, String replacement) {
+        var text = setting + " has no effect on Holdfast's caches; remove it, and use " + replacement + " instead";
+        Assert.state(
+                !LIMITING.matcher(setting + "=" + value).find(),
+                () -> text + ". To keep the other provider, set " + PREFIX + ".enabled=false");
+        LOG.warn(text);
     }
 
     private static void checkOption(String property) {
         var option = OPTION.matcher(property);
-        if (option.matches() && !EFFECTIVE_OPTION.matcher(option.group(1)).matches()) {
-            LOG.warn(
-                    "{} does not reach its cache; use the option ttl, cache-null-values, codec or local-copies,"
-                            + " and put a name with punctuation in brackets, as in {}[user:roles].ttl",
-                    property,
-                    PER_CACHE);
-        }
-    }
-
-    /** Checks a cache on its first use, because the case of its name is unknown at startup. */
-    static void checkCase(String cache, Set<String> configured) {
-        if (!configured.contains(cache) && configured.stream().anyMatch(cache::equalsIgnoreCase)) {
-            LOG.warn(
-                    "The options of the cache {} have no effect, because their name differs in case, as it does in an"
-                            + " environment variable; set {}[{}] in a file or in SPRING_APPLICATION_JSON",
-                    cache,
-                    PER_CACHE,
-                    cache);
-        }
+        Assert.state(
+                !option.matches() || EFFECTIVE_OPTION.matcher(option.group(1)).matches(),
+                () -> property
+                        + " does not reach its cache; use the option ttl, cache-null-values, codec or local-copies,"
+                        + " and put a name with punctuation in brackets, as in " + PER_CACHE + "[user:roles].ttl");
     }
 }

@@ -6,7 +6,9 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.slf4j.LoggerFactory;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.core.DefaultParameterNameDiscoverer;
@@ -117,6 +119,7 @@ final class ListenerMethod {
      * @param messages exactly one message, unless this is a batch listener
      * @throws UnprocessableMessageException if a body cannot be converted to the parameter type, or is invalid
      */
+    @Nullable
     Object call(List<ReceivedMessage> messages) throws Exception {
         var values = new ArrayList<Object>();
         for (var argument : arguments) {
@@ -127,20 +130,28 @@ final class ListenerMethod {
             values.add(isBatch ? each : each.get(0));
         }
         try {
-            return method.invoke(bean, values.toArray());
+            return requireSuccess(method.invoke(bean, values.toArray()));
         } catch (InvocationTargetException e) {
             ReflectionUtils.rethrowException(e.getTargetException());
             throw e;
         }
     }
 
+    /** The declared type can hide a future or a publisher, whose work may have failed, or may never run. */
+    private @Nullable Object requireSuccess(@Nullable Object result) {
+        Assert.state(
+                result == null || !AsyncMethods.isIncomplete(result),
+                () -> this + " returned an incomplete result; call join() or block()");
+        return switch (result) {
+            case CompletableFuture<?> stage -> stage.toCompletableFuture().join();
+            case Future<?> future -> future.resultNow();
+            case null, default -> result;
+        };
+    }
+
     /** Sends the result of an invocation, unless it is null. */
     void reply(List<ReceivedMessage> messages, Object result) throws InterruptedException {
         if (result != null) {
-            if (AsyncMethods.isIncomplete(result)) {
-                LoggerFactory.getLogger(QueueListener.class)
-                        .warn("{} returned an incomplete result, which is not awaited; call join() or block()", this);
-            }
             replies.send(messages.get(0), result);
         }
     }

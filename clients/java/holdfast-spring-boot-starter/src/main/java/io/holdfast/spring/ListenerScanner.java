@@ -93,9 +93,6 @@ final class ListenerScanner {
         var timeout = settings.timeout() != null || listener.timeout().isEmpty()
                 ? settings.timeout()
                 : DurationStyle.detectAndParse(Placeholders.evaluate(listener.timeout(), beans));
-        if (Transactions.IS_SUPPORTED) {
-            RollbackCheck.inspect(method, type.toClass(), beans);
-        }
         var invoker = new ListenerMethod(bean, type, method, isBatch, beans, queues, mapper.get());
         var schedules = ScheduleDeclaration.of(method, beans);
         for (var schedule : schedules) {

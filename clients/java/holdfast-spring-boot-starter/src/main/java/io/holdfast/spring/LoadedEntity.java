@@ -3,6 +3,7 @@ package io.holdfast.spring;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
 import org.hibernate.Hibernate;
 import org.hibernate.JDBCException;
 import org.hibernate.LockMode;
+import org.hibernate.SessionEventListener;
 import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
 import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.EntityEntry;
@@ -24,6 +26,8 @@ import org.hibernate.type.CollectionType;
 import org.hibernate.type.ComponentType;
 import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.OptimisticLockingFailureException;
+import org.springframework.util.CollectionUtils;
 
 /**
  * An entity that was loaded before a lock was acquired. {@code EntityManager.refresh} cannot update it safely: that
@@ -56,11 +60,8 @@ final class LoadedEntity {
         return (entry.getStatus() == Status.READ_ONLY
                         || (entry.getStatus() == Status.MANAGED && entry.getLoadedState() != null))
                 && entry.isExistsInDatabase()
-                && canLoseUpdates(persister);
-    }
-
-    static boolean canLoseUpdates(EntityPersister type) {
-        return type.isMutable() && !type.isVersioned();
+                && persister.isMutable()
+                && !persister.isVersioned();
     }
 
     /** Returns whether the transaction has written the row, which locks it but not the rows of its collections. */
@@ -76,6 +77,10 @@ final class LoadedEntity {
                         .anyMatch(value -> value instanceof PersistentCollection<?> collection && collection.isDirty());
     }
 
+    Object instance() {
+        return entity;
+    }
+
     Object id() {
         return entry.getId();
     }
@@ -84,7 +89,11 @@ final class LoadedEntity {
         return persister.getEntityName();
     }
 
-    /** Adopts the changes of others and keeps the pending ones. */
+    /**
+     * Adopts the changes of others and keeps the pending ones.
+     *
+     * @throws OptimisticLockingFailureException if they conflict
+     */
     void refreshIfOutdated() {
         var values = persister.getValues(entity);
         var loaded = Objects.requireNonNullElse(entry.getLoadedState(), values);
@@ -93,11 +102,13 @@ final class LoadedEntity {
         }
         for (int index = 0; index < values.length; index++) {
             if (values[index] instanceof PersistentCollection<?> collection && isOutdated(collection)) {
+                if (isModified(collection)) {
+                    throw conflict(index);
+                }
                 replace(index, collection);
             }
             checkEmbeddedCollections(persister.getPropertyTypes()[index], values[index]);
         }
-        LockedSections.ofThread().recordRead(entity);
     }
 
     /** These collections are not replaced, because an embeddable may be immutable. */
@@ -108,12 +119,9 @@ final class LoadedEntity {
         var parts = embeddable.getPropertyValues(value);
         for (int index = 0; index < parts.length; index++) {
             if (parts[index] instanceof PersistentCollection<?> collection && isOutdated(collection)) {
-                var role = String.valueOf(collection.getRole());
-                LockWarnings.once(
-                        role,
-                        "{} is outdated under a lock, and a collection inside an embeddable is not refreshed, so"
-                                + " updates can be lost; lock before reading, or add @Version",
-                        role);
+                throw new OptimisticLockingFailureException(
+                        collection.getRole() + " of ID " + id()
+                                + " is outdated, and a collection inside an embeddable cannot be refreshed; lock before reading");
             }
             checkEmbeddedCollections(embeddable.getSubtypes()[index], parts[index]);
         }
@@ -123,9 +131,12 @@ final class LoadedEntity {
         var pending = differences(values, loaded);
         if (reload()) {
             var adopted = differences(persister.getValues(entity), loaded);
-            adopted.stream().filter(pending::get).forEach(this::warnAboutConflict);
-            adopted.andNot(pending);
+            var conflict = adopted.stream().filter(pending::get).findFirst();
+            pending.andNot(adopted); // a caller that continues after the exception must not overwrite the update
             restore(values, adopted, pending);
+            if (conflict.isPresent()) {
+                throw conflict(conflict.getAsInt());
+            }
             adopted.stream().forEach(index -> watchReplacedValue(index, values[index]));
         }
     }
@@ -133,23 +144,23 @@ final class LoadedEntity {
     private void watchReplacedValue(int property, @Nullable Object value) {
         var type = persister.getPropertyTypes()[property];
         if (value != null && isFetched(value) && type.isMutable()) {
-            LockWarnings.inspect(() -> {
-                var copy = type.deepCopy(value, session.getFactory());
-                warnIfModifiedLater(property, () -> !type.isEqual(value, copy));
-            });
+            var copy = type.deepCopy(value, session.getFactory());
+            failFlushIf(property, () -> !type.isEqual(value, copy));
         }
     }
 
-    /** The caller may still refer to an object that the refresh has replaced. */
-    private void warnIfModifiedLater(int property, BooleanSupplier isModified) {
-        LockedSections.ofThread().checkAtRelease(() -> {
-            if (isModified.getAsBoolean()) {
-                LockWarnings.LOG.warn(
-                        "{}.{} of ID {} was modified through a reference from before the lock, so the change is not"
-                                + " saved; get it from the entity under the lock",
-                        typeName(),
-                        persister.getPropertyNames()[property],
-                        id());
+    /** The caller may still refer to an object that the refresh has replaced, and whose changes would not be saved. */
+    private void failFlushIf(int property, BooleanSupplier isModified) {
+        session.addEventListeners(new SessionEventListener() {
+            private static final long serialVersionUID = 1;
+
+            @Override
+            public void flushStart() {
+                if (session.getPersistenceContextInternal().isEntryFor(entity) && isModified.getAsBoolean()) {
+                    throw new OptimisticLockingFailureException(
+                            describe(property)
+                                    + " was modified through a reference from before the lock; get it from the entity under the lock");
+                }
             }
         });
     }
@@ -211,7 +222,7 @@ final class LoadedEntity {
         new EvictVisitor(session, entity).evictCollection(outdated, type);
         var current = type.getCollection(outdated.getKey(), session, entity, false);
         Hibernate.initialize(current);
-        warnIfModifiedLater(property, outdated::isDirty);
+        failFlushIf(property, outdated::isDirty);
         persister.setValue(entity, property, current);
         var loaded = session.getPersistenceContextInternal().getEntry(entity).getLoadedState();
         if (loaded != null) {
@@ -234,38 +245,38 @@ final class LoadedEntity {
         return !LazyPropertyInitializer.UNFETCHED_PROPERTY.equals(value);
     }
 
-    private void warnAboutConflict(int property) {
-        LockWarnings.LOG.warn(
-                "{}.{} of ID {} was modified before a lock was acquired and will overwrite a concurrent update;"
-                        + " modify it under the lock",
-                typeName(),
-                persister.getPropertyNames()[property],
-                id());
+    private OptimisticLockingFailureException conflict(int property) {
+        return new OptimisticLockingFailureException(
+                describe(property) + " was modified before a lock was acquired, and"
+                        + " would overwrite a concurrent update; modify it under the lock, and implement equals in its class");
     }
 
-    /** Returns whether a loaded collection differs from the database. One with pending changes causes a warning instead. */
+    private String describe(int property) {
+        return typeName() + "." + persister.getPropertyNames()[property] + " of ID " + id();
+    }
+
+    private boolean isModified(PersistentCollection<?> collection) {
+        var state = session.getPersistenceContextInternal().getCollectionEntry(collection);
+        return collection.isDirty() || !collection.equalsSnapshot(state.getLoadedPersister());
+    }
+
+    /** Returns whether the database has changed since a collection was loaded or flushed. */
     @SuppressWarnings("removal") // the mapping model has no counterpart of TypedValue
     private boolean isOutdated(PersistentCollection<?> collection) {
         var state = session.getPersistenceContextInternal().getCollectionEntry(collection);
         var mapping = state == null ? null : state.getLoadedPersister();
-        if (mapping == null || mapping.getElementType().isAnyType() || !collection.wasInitialized()) {
-            return false;
-        }
-        if (collection.isDirty() || !collection.equalsSnapshot(mapping)) {
-            LockWarnings.once(
-                    mapping.getRole(),
-                    "{} was modified before a lock was acquired and is not refreshed, so updates can be lost;"
-                            + " modify it under the lock",
-                    mapping.getRole());
+        if (mapping == null
+                || !mapping.isMutable()
+                || mapping.getElementType().isAnyType()
+                || !collection.wasInitialized()) {
             return false;
         }
         var surplus = new HashMap<List<TypedValue>, Integer>();
-        var entries = collection.entries(mapping);
-        for (int position = 0; entries.hasNext(); position++) {
-            var next = entries.next();
-            var index = mapping.hasIndex() ? collection.getIndex(next, position, mapping) : 0;
-            surplus.merge(comparable(mapping, collection.getElement(next), index), 1, Integer::sum);
-        }
+        byIndex(collection.getStoredSnapshot()).forEach((index, element) -> {
+            if (element != null) { // a gap in a list
+                surplus.merge(comparable(mapping, element, index), 1, Integer::sum);
+            }
+        });
         var path = mapping.getRole()
                 .substring(mapping.getOwnerEntityPersister().getEntityName().length() + 1);
         var query = "select x, %s from %s e join e.%s x where e = :owner"
@@ -276,6 +287,17 @@ final class LoadedEntity {
             surplus.merge(comparable(mapping, row[0], row[1]), -1, Integer::sum);
         }
         return surplus.values().stream().anyMatch(count -> count != 0);
+    }
+
+    /** A snapshot is a list, an array, or a map whose values are the elements. */
+    private static Map<?, ?> byIndex(@Nullable Object snapshot) {
+        if (snapshot instanceof Map<?, ?> map) {
+            return map;
+        }
+        var elements = snapshot instanceof List<?> list ? list : CollectionUtils.arrayToList(snapshot);
+        var byPosition = new HashMap<Integer, Object>();
+        elements.forEach(element -> byPosition.put(byPosition.size(), element));
+        return byPosition;
     }
 
     @SuppressWarnings("removal")

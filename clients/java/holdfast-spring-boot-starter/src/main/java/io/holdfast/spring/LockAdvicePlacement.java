@@ -74,13 +74,10 @@ final class LockAdvicePlacement implements SmartInstantiationAwareBeanPostProces
             if (annotation == null) {
                 isBlocked = true;
             } else if (isBlocked) {
-                LockWarnings.once(
-                        method + annotation,
-                        "The lock of {} is acquired before the advice of {} runs, so retries can run without the lock"
-                                + " and simultaneous jobs run in turn; set {}(order = Ordered.LOWEST_PRECEDENCE - 2000)",
-                        method,
-                        annotation,
-                        annotation);
+                throw new IllegalStateException(
+                        "the lock of " + method + " would be acquired before the advice of " + annotation
+                                + " runs, so that retries can run without the lock and simultaneous jobs run in turn; set "
+                                + annotation + "(order = Ordered.LOWEST_PRECEDENCE - 2000)");
             } else {
                 position = index;
             }

@@ -1,10 +1,8 @@
 package io.holdfast.spring;
 
-import java.util.TreeSet;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.config.AopConfigUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
@@ -36,28 +34,6 @@ class LockAnnotationConfiguration {
     @Bean
     static LockAdvicePlacement holdfastLockAdvicePlacement() {
         return new LockAdvicePlacement();
-    }
-
-    @Bean
-    static SmartInitializingSingleton holdfastOpenInViewCheck(ConfigurableListableBeanFactory beans) {
-        return () -> {
-            var lockedBeans = new TreeSet<String>();
-            if (beans.containsBean("openEntityManagerInViewInterceptor")) {
-                AnnotatedMethods.forEach(beans, WithLock.class, (bean, type, method, lock) -> lockedBeans.add(bean));
-            }
-            if (!lockedBeans.isEmpty()) {
-                LockWarnings.LOG.warn("The beans {} use @WithLock. {}", lockedBeans, LockWarnings.OPEN_IN_VIEW);
-            }
-        };
-    }
-
-    @Bean
-    static SmartInitializingSingleton holdfastEntityObserver(ConfigurableListableBeanFactory beans) {
-        return () -> {
-            if (LockScope.HAS_HIBERNATE) {
-                LockWarnings.inspect(() -> EntityObserver.observeAll(beans));
-            }
-        };
     }
 
     /** Keeps the annotation effective with {@code spring.aop.auto=false}. */

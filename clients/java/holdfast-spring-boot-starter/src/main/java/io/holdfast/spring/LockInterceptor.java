@@ -102,8 +102,7 @@ final class LockInterceptor extends StaticMethodMatcherPointcut implements Metho
             if (declaration.isAsync() && result instanceof Future<?> future) {
                 AsyncMethods.awaitCompletion(future); // Spring would block this thread for it anyway
             }
-            LockWarnings.checkResult(result, call.getMethod(), names.get(0));
-            return result;
+            return scope.requireComplete(result);
         }
     }
 

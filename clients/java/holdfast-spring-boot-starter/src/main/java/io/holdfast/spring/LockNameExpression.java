@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -31,8 +30,6 @@ import org.springframework.util.ObjectUtils;
 final class LockNameExpression {
 
     private static final ParameterNameDiscoverer PARAMETER_NAMES = new DefaultParameterNameDiscoverer();
-
-    private static final Pattern NULL = Pattern.compile("null(?!\\p{Alpha})");
 
     private final SpelExpression expression;
     private final Map<String, Integer> parameters = new TreeMap<>();
@@ -84,9 +81,6 @@ final class LockNameExpression {
             throw new IllegalArgumentException(
                     "the lock name " + expression.getExpressionString() + " is null or empty for these arguments");
         }
-        if (names.stream().anyMatch(NULL.asPredicate())) {
-            warn("The lock name {} contains null, so it may not identify the resource; check the arguments");
-        }
         return names;
     }
 
@@ -111,19 +105,16 @@ final class LockNameExpression {
         return Objects.toString(converter.convertValue(value, source, target), "");
     }
 
-    private void warn(String format) {
-        LockWarnings.once(expression.getExpressionString(), format, expression.getExpressionString());
-    }
-
-    /** Detects a collection that is concatenated with text. */
+    /** Refuses a collection that is concatenated with text. */
     private final class NameConverter extends StandardTypeConverter {
 
         @Override
         public @Nullable Object convertValue(
                 @Nullable Object value, @Nullable TypeDescriptor source, TypeDescriptor target) {
             if (isPlural(value) && target.getType() == String.class) {
-                warn("The lock name {} joins a collection into one name;"
-                        + " to lock each element, use a projection such as #ids.!['accounts/' + #this]");
+                throw new IllegalArgumentException(
+                        "the lock name " + expression.getExpressionString() + " joins a collection"
+                                + " into one name; to lock each element, use a projection such as #ids.!['accounts/' + #this]");
             }
             return super.convertValue(value, source, target);
         }

@@ -32,6 +32,7 @@ final class LockScope implements AutoCloseable {
     private final long stubToken;
 
     private boolean endsWithTransaction;
+    private Runnable requireSaved = () -> {};
 
     private LockScope(List<String> names, long stubToken) {
         this.names = names;
@@ -64,6 +65,7 @@ final class LockScope implements AutoCloseable {
 
     /** Uses thread-owned locks, which are reentrant, and a common order, which prevents deadlocks between sets. */
     private void acquire(Function<String, @Nullable HoldfastLock> lookup, Duration wait) {
+        boolean isOutermost = !HeldLock.existsOnThread() && !Transactions.isActive();
         long start = System.nanoTime();
         var remaining = wait;
         for (var name : new TreeSet<>(names)) {
@@ -74,9 +76,9 @@ final class LockScope implements AutoCloseable {
             remaining = wait.minusNanos(System.nanoTime() - start);
         }
         if (locks.values().stream().anyMatch(held -> !held.isReentry)) {
-            EarlierReads.check(names.get(0));
-            if (HAS_HIBERNATE) {
-                PersistenceContexts.refresh(names);
+            EarlierReads.refresh(names);
+            if (HAS_HIBERNATE && isOutermost) {
+                requireSaved = PersistenceContexts.watchUnsavedChanges(names.getFirst());
             }
         }
     }
@@ -127,6 +129,16 @@ final class LockScope implements AutoCloseable {
         return held.lock;
     }
 
+    /** Returns the result of the locked code, unless it stands for work that would run without the lock. */
+    <T extends @Nullable Object> T requireComplete(T result) {
+        Assert.state(
+                result == null || !AsyncMethods.isIncomplete(result),
+                () -> "the lock " + names.getFirst()
+                        + " would be released before the result is complete; call join() or"
+                        + " block() under the lock");
+        return result;
+    }
+
     @Override
     public void close() {
         INNERMOST.set(outer);
@@ -134,6 +146,9 @@ final class LockScope implements AutoCloseable {
         if (!failures.isEmpty()) {
             failures.stream().skip(1).forEach(failures.get(0)::addSuppressed);
             throw failures.get(0);
+        }
+        if (locks.values().stream().noneMatch(HeldLock::hasCommitted)) { // the caller must not repeat committed work
+            requireSaved.run();
         }
     }
 

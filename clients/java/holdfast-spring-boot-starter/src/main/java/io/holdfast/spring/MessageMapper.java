@@ -5,21 +5,39 @@ import io.holdfast.client.Message;
 import io.holdfast.client.ReceivedMessage;
 import java.lang.reflect.Type;
 import java.util.Collection;
-import org.springframework.beans.factory.BeanFactory;
+import java.util.List;
+import java.util.function.Supplier;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.ResolvableType;
 import org.springframework.messaging.support.MessageBuilder;
 import org.springframework.util.Assert;
+import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Converts between objects and message bodies with the application's Jackson mapper. */
-record MessageMapper(JsonMapper json) {
+record MessageMapper(Supplier<JsonMapper> mapper) {
 
-    /** Uses a default mapper if the application has no unique or primary one. */
-    static MessageMapper of(BeanFactory beans) {
-        return new MessageMapper(beans.getBeanProvider(JsonMapper.class)
-                .getIfUnique(() -> JsonMapper.builder().findAndAddModules().build()));
+    private static final String JACKSON_2 = "com.fasterxml.jackson.databind.ObjectMapper";
+
+    /** The mapper is chosen on its first use, because text and bytes need none. */
+    static MessageMapper of(ConfigurableListableBeanFactory beans) {
+        return new MessageMapper(SingletonSupplier.of(() -> choose(beans)));
+    }
+
+    /** A default mapper in place of the application's would silently omit or rename properties. */
+    private static JsonMapper choose(ConfigurableListableBeanFactory beans) {
+        var mappers = beans.getBeanProvider(JsonMapper.class);
+        return mappers.getIfUnique(() -> {
+            Assert.isTrue(
+                    mappers.stream().findAny().isEmpty(),
+                    "several JsonMapper beans could convert messages; mark one as @Primary");
+            Assert.isTrue(
+                    !BootCache.hasBean(JACKSON_2, beans),
+                    "messages cannot use the ObjectMapper bean of Jackson 2; define a tools.jackson.databind.json.JsonMapper bean with its settings");
+            return JsonMapper.builder().findAndAddModules().build();
+        });
     }
 
     /** Converts anything that the application sends or a listener returns. */
@@ -56,7 +74,7 @@ record MessageMapper(JsonMapper json) {
     private Content writeJson(Object body) {
         requirePlainValue(body);
         try {
-            return new Content("application/json", json.writeValueAsBytes(body));
+            return new Content("application/json", mapper.get().writeValueAsBytes(body));
         } catch (JacksonException e) {
             throw new IllegalArgumentException(
                     "cannot write " + body.getClass().getName() + " as JSON: " + e.getMessage(), e);
@@ -73,6 +91,7 @@ record MessageMapper(JsonMapper json) {
         if (type == byte[].class) {
             return body.bytes();
         }
+        var json = mapper.get();
         try {
             return json.readValue(body.bytes(), json.constructType(type));
         } catch (InvalidDefinitionException e) {
@@ -90,6 +109,10 @@ record MessageMapper(JsonMapper json) {
      * @throws UnreadableTypeException if they cannot
      */
     void requireReadable(ResolvableType type) {
+        if (List.of(Content.class, String.class, byte[].class).contains(type.getType())) {
+            return;
+        }
+        var _ = mapper.get(); // fails the startup if there is no suitable one
         var problem = probe("{\"\":0,", type);
         if (problem != null && probe("0.5", type) != null) {
             throw problem;

@@ -2,7 +2,10 @@ package io.holdfast.spring;
 
 import jakarta.persistence.RollbackException;
 import java.sql.Connection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -10,6 +13,7 @@ import org.hibernate.FlushMode;
 import org.hibernate.Session;
 import org.hibernate.event.spi.EventSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.JpaTransactionManager;
@@ -17,6 +21,7 @@ import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.Assert;
 
 /** Orders the reads and writes of the current thread's Hibernate sessions with its locks. */
 final class PersistenceContexts {
@@ -26,60 +31,38 @@ final class PersistenceContexts {
 
     private static final Pattern SEPARATORS = Pattern.compile("[^\\p{L}\\p{N}]+");
 
+    private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
+
     private PersistenceContexts() {}
 
-    /** Updates the entities that were loaded before the given locks were acquired. */
-    static void refresh(List<String> locks) {
-        for (var resource :
-                List.copyOf(TransactionSynchronizationManager.getResourceMap().values())) {
-            try {
-                var session = sessionOf(resource);
-                if (session != null) {
-                    refresh(session, locks);
-                }
-            } catch (LinkageError e) {
-                LockWarnings.once(
-                        "",
-                        "Entities that were loaded before a lock cannot be refreshed with this version of"
-                                + " Hibernate, so updates can be lost; lock before reading",
-                        e);
-            }
-        }
+    /** Returns a check that fails if an entity has been modified since this call, and has not been saved. */
+    static Runnable watchUnsavedChanges(String lock) {
+        var earlier = Collections.newSetFromMap(new IdentityHashMap<>());
+        modified().forEach(entity -> earlier.add(entity.instance()));
+        return () -> modified()
+                .forEach(
+                        entity -> Assert.state(
+                                earlier.contains(entity.instance()),
+                                () -> entity.typeName() + " has unsaved changes when the lock " + lock
+                                        + " is released; make the locked"
+                                        + " code @Transactional. An attribute also counts as changed if its class does not implement equals"));
     }
 
-    /** Reports a lock that was acquired without a refresh. */
-    static void warnAboutLoadedEntities(String lock) {
-        warnAboutFirst(
-                entity -> !entity.isWritten(),
-                "{} was loaded before the lock {}, which does not refresh entities, so updates can be lost;"
-                        + " use @WithLock or HoldfastTemplate.withLock instead of lock()",
-                lock);
-    }
-
-    /** Reports changes that open-in-view lets a later transaction write. */
-    static void warnAboutUnsavedChanges(String lock) {
-        if (!TransactionSynchronizationManager.isActualTransactionActive()) {
-            warnAboutFirst(
-                    LoadedEntity::isModified,
-                    "{} has unsaved changes when the lock {} is released, so they are discarded or written without it;"
-                            + " make the locked code @Transactional",
-                    lock);
-        }
-    }
-
-    private static void warnAboutFirst(Predicate<LoadedEntity> filter, String format, String lock) {
-        LockWarnings.inspect(() -> List.copyOf(
-                        TransactionSynchronizationManager.getResourceMap().values())
-                .stream()
+    private static Stream<LoadedEntity> modified() {
+        return List.copyOf(TransactionSynchronizationManager.getResourceMap().values()).stream()
                 .flatMap(resource -> Stream.ofNullable(sessionOf(resource)))
                 .flatMap(session -> LoadedEntity.unprotectedIn(session).stream())
-                .filter(filter)
-                .findFirst()
-                .ifPresent(entity -> LockWarnings.once(entity.typeName(), format, entity.typeName(), lock)));
+                .filter(LoadedEntity::isModified);
     }
 
+    /** A closed manager has no entities, whatever its provider. */
     static boolean isHibernate(EntityManagerHolder holder) {
-        return holder.getEntityManager().getDelegate() instanceof Session;
+        return !holder.getEntityManager().isOpen() || holder.getEntityManager().getDelegate() instanceof Session;
+    }
+
+    static boolean isEmpty(EntityManagerHolder holder) {
+        var session = sessionOf(holder);
+        return session != null && session.getPersistenceContextInternal().getNumberOfManagedEntities() == 0;
     }
 
     private static @Nullable EventSource sessionOf(@Nullable Object resource) {
@@ -93,36 +76,38 @@ final class PersistenceContexts {
         }
     }
 
-    private static void refresh(EventSource session, List<String> locks) {
+    /** Updates the entities that were loaded before the given locks were acquired. */
+    static void refresh(EntityManagerHolder holder, List<String> locks) {
+        var session = sessionOf(holder);
+        if (session == null) {
+            return;
+        }
         var context = session.getPersistenceContextInternal();
         if (context.isFlushing() || context.getCascadeLevel() > 0 || !context.isLoadFinished()) {
             return; // an entity callback must not use the session
         }
         if (!TransactionSynchronizationManager.isActualTransactionActive()
-                && session.getJdbcCoordinator().getLogicalConnection().isPhysicallyConnected()) {
-            LockWarnings.once("", LockWarnings.OPEN_IN_VIEW);
+                && session.getJdbcCoordinator().getLogicalConnection().isPhysicallyConnected()
+                && !HAS_WARNED.getAndSet(true)) {
+            LoggerFactory.getLogger(WithLock.class)
+                    .warn("With open-in-view, a request keeps its database connection while it waits for a lock, so"
+                            + " waiters can exhaust the pool and block the holder; set spring.jpa.open-in-view=false");
         }
         var loaded = LoadedEntity.unprotectedIn(session);
         var unwritten = loaded.stream().filter(entity -> !entity.isWritten()).toList();
-        // Written entities do not count toward the limit, because a transaction may insert any number of them.
-        var written = loaded.stream().filter(LoadedEntity::isWritten).filter(namedIn(locks));
-        var entities = Stream.concat(limit(unwritten, locks).stream(), written).toList();
+        Assert.state(
+                unwritten.size() <= ENTITIES_MAX,
+                () -> unwritten.size() + " entities were loaded before the lock " + locks.getFirst() + ", but at most "
+                        + ENTITIES_MAX + " can be refreshed; lock before reading, or call EntityManager.clear first");
+        // A transaction may insert any number of entities, which cannot be told from those that it has updated.
+        var written = loaded.stream().filter(LoadedEntity::isWritten);
+        var entities = loaded.size() <= ENTITIES_MAX
+                ? loaded
+                : Stream.concat(unwritten.stream(), written.filter(namedIn(locks)))
+                        .toList();
         if (!entities.isEmpty()) {
             readWithoutFlushing(session, () -> entities.forEach(LoadedEntity::refreshIfOutdated));
         }
-    }
-
-    private static List<LoadedEntity> limit(List<LoadedEntity> entities, List<String> locks) {
-        if (entities.size() <= ENTITIES_MAX) {
-            return entities;
-        }
-        LockWarnings.once(
-                entities.get(0).typeName(),
-                "{} entities were loaded before the lock {}. Only those whose ID is part of its name are refreshed, so"
-                        + " updates of others can be lost; lock before reading, or clear the EntityManager first",
-                entities.size(),
-                locks.get(0));
-        return entities.stream().filter(namedIn(locks)).toList();
     }
 
     private static Predicate<LoadedEntity> namedIn(List<String> locks) {

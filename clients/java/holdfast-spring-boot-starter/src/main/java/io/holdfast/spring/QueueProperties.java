@@ -56,7 +56,9 @@ record QueueProperties(
         settings = attemptsMax == null ? settings : settings.attemptsMax(attemptsMax);
         settings = backoff == null ? settings : settings.backoff(backoff);
         settings = backoffMax == null ? settings : settings.backoffMax(backoffMax);
-        settings = ttl == null ? settings : settings.ttl(ttl);
+        if (ttl != null) {
+            settings = ttl.isZero() ? settings.neverExpires() : settings.ttl(ttl);
+        }
         settings = onExpiry == null ? settings : settings.onExpiry(onExpiry);
         settings = deduplication == null ? settings : settings.deduplication(deduplication);
         settings = deduplicationMode == null ? settings : settings.deduplicationMode(deduplicationMode);

@@ -26,7 +26,7 @@ public @interface QueueSchedule {
     /** The name of the schedule within its queue. Its messages have it in the header {@code schedule}. */
     String name();
 
-    /** A cron expression with five fields or Spring's six. With {@code -}, the schedule is not created or changed. */
+    /** A cron expression with five fields or Spring's six. With {@code -}, this instance neither defines the schedule nor runs its occurrences. */
     String cron() default "";
 
     /** An interval of whole seconds, such as {@code 30s}, instead of {@link #cron}. */
@@ -38,8 +38,8 @@ public @interface QueueSchedule {
     /** Whether a message is sent while the previous one is unfinished. */
     Overlap overlap() default Overlap.SKIP;
 
-    /** How late the latest missed occurrence may still be sent. */
-    String catchUp() default "365d";
+    /** How late the latest missed occurrence may still be sent. By default, the server's 365 days. */
+    String catchUp() default "";
 
     /** The body of the messages, as JSON. */
     String body() default "{}";

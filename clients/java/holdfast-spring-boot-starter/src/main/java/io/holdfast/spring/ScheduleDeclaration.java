@@ -64,9 +64,10 @@ record ScheduleDeclaration(String name, String template, String method, Schedule
         var times = schedule.cron().isEmpty()
                 ? ScheduleSettings.every(DurationStyle.detectAndParse(resolver.apply(schedule.every())))
                 : ScheduleSettings.cron(resolver.apply(schedule.cron()));
-        return times.zone(ZoneId.of(resolver.apply(schedule.zone())))
-                .overlap(schedule.overlap())
-                .catchUp(DurationStyle.detectAndParse(resolver.apply(schedule.catchUp())));
+        var settings = times.zone(ZoneId.of(resolver.apply(schedule.zone()))).overlap(schedule.overlap());
+        return schedule.catchUp().isEmpty()
+                ? settings
+                : settings.catchUp(DurationStyle.detectAndParse(resolver.apply(schedule.catchUp())));
     }
 
     private static String requireJson(String body) {
@@ -121,7 +122,10 @@ record ScheduleDeclaration(String name, String template, String method, Schedule
         }
         for (var existing : queue.schedules()) {
             if (existing.name().equals(name) && !existing.isPaused()) {
-                LOG.warn("The schedule {} of {} still runs despite cron \"-\"; pause or delete it", name, queue.name());
+                LOG.warn(
+                        "The schedule {} of {} is disabled here, so its messages wait for another instance; if none runs it, pause or delete it",
+                        name,
+                        queue.name());
             }
         }
     }

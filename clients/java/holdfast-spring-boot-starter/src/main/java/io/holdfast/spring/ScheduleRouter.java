@@ -46,13 +46,24 @@ final class ScheduleRouter {
 
     /** Returns a running method for the message, and prefers the receiver. */
     Optional<ListenerEndpoint> route(ListenerEndpoint receiver, ReceivedMessage message) {
-        var candidates = candidates(message);
+        var candidates = isDisabled(message) ? List.<ListenerEndpoint>of() : candidates(message);
         return candidates.contains(receiver)
                 ? Optional.of(receiver)
                 : candidates.stream().filter(this::isRunning).findFirst();
     }
 
-    /** Returns whether the message has a listener, even a stopped one. */
+    /** Returns whether this instance has disabled the message's schedule. Another one may still run it. */
+    private boolean isDisabled(ReceivedMessage message) {
+        var attributes = message.attributes();
+        var name = attributes.get(ScheduleDeclaration.ATTRIBUTE);
+        return ownersOf(schedule -> schedule.isEnabled() && schedule.name().equals(name))
+                        .isEmpty()
+                && !ownersOf(schedule -> !schedule.isEnabled()
+                                && (schedule.name().equals(name) || schedule.isSourceOf(attributes)))
+                        .isEmpty();
+    }
+
+    /** Returns whether the message has a listener, even one that is stopped or whose schedule is disabled. */
     boolean hasListener(ReceivedMessage message) {
         return !candidates(message).isEmpty();
     }

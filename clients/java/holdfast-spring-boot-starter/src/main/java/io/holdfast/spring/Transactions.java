@@ -6,7 +6,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
-/** Provides access to the current thread's transaction. Only {@link #isActive} may be called without spring-tx. */
+/** Provides access to the current thread's transaction. Only the tests of its state may be called without spring-tx. */
 final class Transactions {
 
     static final boolean IS_SUPPORTED = ClassUtils.isPresent(
@@ -18,6 +18,13 @@ final class Transactions {
         return IS_SUPPORTED
                 && TransactionSynchronizationManager.isSynchronizationActive()
                 && TransactionSynchronizationManager.isActualTransactionActive();
+    }
+
+    /** Returns whether a read-write transaction is active, and has yet to commit. */
+    static boolean mayWrite() {
+        return isActive()
+                && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+                && !FinishedTransaction.isCurrent();
     }
 
     /** Returns the matching synchronization of the active transaction, registering a new one if there is none. */

@@ -2,10 +2,14 @@ package io.holdfast.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.holdfast.client.Holdfast;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.cache.Cache;
@@ -13,7 +17,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Tests a transaction-aware cache, observed through a second cache manager that ignores transactions. */
+/** Tests a cache in transactions, observed through a second cache manager on another thread. */
 abstract class CacheTransactionContract {
 
     private final FakeTransactions transactions = new FakeTransactions();
@@ -29,7 +33,6 @@ abstract class CacheTransactionContract {
     void open() {
         cache = HoldfastCacheManager.builder(holdfast())
                 .defaults(options())
-                .transactionAware(true)
                 .build()
                 .getCache("transactions");
         observer = HoldfastCacheManager.builder(holdfast())
@@ -52,7 +55,11 @@ abstract class CacheTransactionContract {
     }
 
     private String observed(String key) {
-        return observer.get(key, String.class);
+        return elsewhere(() -> observer.get(key, String.class));
+    }
+
+    private static <T> T elsewhere(Supplier<T> work) {
+        return CompletableFuture.supplyAsync(work, Thread::startVirtualThread).join();
     }
 
     @Test
@@ -84,7 +91,7 @@ abstract class CacheTransactionContract {
                 () -> cache.evict("a"), () -> cache.evictIfPresent("a"), cache::clear, cache::invalidate)) {
             commit(() -> {
                 eviction.run();
-                observer.get("a", () -> "old");
+                elsewhere(() -> observer.get("a", () -> "old"));
                 assertThat(cache.get("a", () -> "new")).isEqualTo("new");
             });
             assertThat(observed("a")).isNull();
@@ -95,9 +102,9 @@ abstract class CacheTransactionContract {
     void loadedValueIsCachedAtCommitUnlessEvictedMeanwhile() {
         commit(() -> {
             cache.get("cleared", () -> "outdated");
-            observer.clear();
+            elsewhere(observer::invalidate);
             cache.get("evicted", () -> "outdated");
-            observer.evict("evicted");
+            elsewhere(() -> observer.evictIfPresent("evicted"));
             cache.get("b", () -> "loaded");
             assertThat(cache.get("b", () -> "loaded twice")).isEqualTo("loaded");
         });
@@ -114,12 +121,10 @@ abstract class CacheTransactionContract {
     }
 
     @Test
-    void valueIsNotCachedIfItsKeyWasEvictedSinceTheTransactionBegan() {
+    void valueIsNotCachedIfItsKeyWasEvictedSinceASnapshotBegan() {
+        transactions.hasSnapshot = true;
         new TransactionObserver().postProcessBeforeInitialization(transactions, "transactionManager");
-        var remote = HoldfastCacheManager.builder(holdfast())
-                .transactionAware(true)
-                .build()
-                .getCache("transactions");
+        var remote = HoldfastCacheManager.builder(holdfast()).build().getCache("transactions");
         for (boolean isReadOnly : List.of(false, true)) {
             template.setReadOnly(isReadOnly);
             for (var eviction : List.<Runnable>of(() -> remote.evict("a"), remote::clear, () -> cache.evict("a"))) {
@@ -133,6 +138,31 @@ abstract class CacheTransactionContract {
                 assertThat(observed("a")).isEqualTo("current");
             }
         }
+    }
+
+    @Test
+    void synchronizedCallersInTransactionsShareOneLoad() {
+        var loads = new AtomicInteger();
+        Supplier<Integer> call = () -> template.execute(status -> cache.get("b", () -> {
+            Thread.sleep(1_000);
+            return loads.incrementAndGet();
+        }));
+        var callers = Stream.generate(() -> CompletableFuture.supplyAsync(call, Thread::startVirtualThread))
+                .limit(10)
+                .toList();
+        assertThat(callers).extracting(CompletableFuture::join).containsOnly(1);
+    }
+
+    @Test
+    void synchronizedCallerNeitherAwaitsNorVoidsTheLoadOfAnOpenTransaction() {
+        commit(() -> {
+            cache.get("b", () -> "uncommitted");
+            assertThat(elsewhere(() -> cache.get("b", () -> "other"))).isEqualTo("other");
+            cache.get("c", () -> "first");
+            Runnable failing = () -> cache.get("c", () -> Integer.parseInt("x"));
+            assertThat(elsewhere(() -> catchThrowable(failing::run))).hasCauseInstanceOf(NumberFormatException.class);
+        });
+        assertThat(List.of(observed("b"), observed("c"))).containsExactly("other", "first");
     }
 
     @Test

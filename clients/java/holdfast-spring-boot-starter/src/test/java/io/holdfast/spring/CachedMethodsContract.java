@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -92,6 +93,21 @@ abstract class CachedMethodsContract {
         @Cacheable(cacheNames = "main", key = "#root.methodName")
         public Long byName(String key) {
             return calls.incrementAndGet();
+        }
+
+        @Cacheable(cacheNames = "main", key = "#p0")
+        public String loading(String key, Supplier<String> source) {
+            return source.get();
+        }
+
+        @Cacheable(cacheNames = "main", key = "#p0", cacheManager = "cacheManager", unless = "#result == 'skipped'")
+        public String loadingByManager(String key, Supplier<String> source) {
+            return source.get();
+        }
+
+        @Cacheable(cacheNames = "main", key = "#p0")
+        public CompletableFuture<String> loadingLater(String key, Supplier<String> source) {
+            return CompletableFuture.supplyAsync(source, Thread::startVirtualThread);
         }
 
         @Cacheable(cacheNames = "main", keyGenerator = "joined")
@@ -307,6 +323,37 @@ abstract class CachedMethodsContract {
         assertThat(first.join()).isEqualTo("earlier");
         assertThat(waiters).extracting(CompletableFuture::join).containsOnly("later");
         assertThat(count).as("loads").isLessThan(10);
+    }
+
+    @Test
+    void resultIsNotCachedIfItsKeyChangedDuringTheCall() {
+        List<BiFunction<String, Supplier<String>, String>> calls = List.of(
+                methods::loading,
+                methods::loadingByManager,
+                (key, source) -> methods.loadingLater(key, source).join());
+        for (var call : calls) {
+            for (var change : List.<Runnable>of(() -> main.evict("a"), main::clear, () -> main.put("a", "new"))) {
+                main.evict("a");
+                assertThat(call.apply("a", () -> {
+                            change.run();
+                            return "old";
+                        }))
+                        .isEqualTo("old");
+                assertThat(call.apply("a", () -> "new")).isEqualTo("new");
+                assertThat(call.apply("a", () -> "not cached")).isEqualTo("new");
+            }
+        }
+    }
+
+    @Test
+    void callThatStoresNothingNeitherDelaysNorVoidsOthers() {
+        assertThatThrownBy(() -> methods.fails("a")).isInstanceOf(IOException.class);
+        assertThat(methods.loadingByManager("a", () -> "skipped")).isEqualTo("skipped");
+        methods.loading("a", () -> {
+            assertThat(methods.loadingLater("a", () -> "fast").join()).isEqualTo("fast");
+            return "slow";
+        });
+        assertThat(main.get("a", String.class)).isEqualTo("fast");
     }
 
     @Test

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.spring.GeneratedValues.Box;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,11 +52,32 @@ class DefaultCacheCodecTest {
         int[] numbers = {7};
     }
 
+    static class Login {
+        transient String password;
+        transient int pin;
+        transient List<String> events = new ArrayList<>();
+        String token;
+
+        @JsonIgnore
+        String getToken() {
+            return token;
+        }
+    }
+
+    @JsonIgnoreProperties("salt")
+    record Credentials(
+            @JsonIgnore String hash,
+
+            @JsonProperty(access = JsonProperty.Access.WRITE_ONLY)
+            String answer,
+
+            String salt) {}
+
     private static final Person ANN = new Person("Ann", LocalDate.of(1999, 12, 31));
     private static final List<String> PACKAGES = List.of("io.holdfast.spring");
     private static final ClassLoader LOADER = DefaultCacheCodecTest.class.getClassLoader();
 
-    private final DefaultCacheCodec codec = new DefaultCacheCodec(PACKAGES, LOADER, false);
+    private final DefaultCacheCodec codec = new DefaultCacheCodec(PACKAGES, LOADER);
 
     @SuppressWarnings("unchecked")
     private <T> T copy(T value) {
@@ -121,6 +146,29 @@ class DefaultCacheCodecTest {
     }
 
     @Test
+    void objectWithContentsInATransientOrIgnoredFieldIsRefused() {
+        assertThat(copy(new Login())).usingRecursiveComparison().isEqualTo(new Login());
+        Map.<String, Consumer<Login>>of(
+                        "password", login -> login.password = "secret",
+                        "pin", login -> login.pin = 7,
+                        "events", login -> login.events.add("secret"),
+                        "token", login -> login.token = "secret")
+                .forEach((field, change) -> {
+                    var login = new Login();
+                    change.accept(login);
+                    assertThatThrownBy(() -> encode(List.of(login))).hasMessageContaining("Login." + field);
+                });
+        Map.of(
+                        "hash", new Credentials("secret", null, null),
+                        "answer", new Credentials(null, "secret", null),
+                        "salt", new Credentials(null, null, "secret"))
+                .forEach((field, value) -> {
+                    assertThatThrownBy(() -> encode(value)).hasMessageContaining("Credentials." + field);
+                    assertThatThrownBy(() -> CacheKey.of(value)).hasMessageContaining("Credentials." + field);
+                });
+    }
+
+    @Test
     void formatIsStable() {
         assertThat(encode(ANN))
                 .isEqualTo(
@@ -150,7 +198,7 @@ class DefaultCacheCodecTest {
 
     @Test
     void instantiatesOnlyAllowedClasses() {
-        var restricted = new DefaultCacheCodec(List.of("io.holdfast.spr"), LOADER, false);
+        var restricted = new DefaultCacheCodec(List.of("io.holdfast.spr"), LOADER);
         for (var value : List.of(ANN, new Person[] {ANN}, Map.of(ANN, 1), GeneratedValues.Status.OPEN)) {
             assertThatThrownBy(() -> restricted.decode(codec.encode(value)))
                     .hasMessageContaining("holdfast.client.cache.packages");

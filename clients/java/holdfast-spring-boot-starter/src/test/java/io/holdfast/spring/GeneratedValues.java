@@ -1,6 +1,5 @@
 package io.holdfast.spring;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
@@ -58,7 +57,7 @@ final class GeneratedValues {
 
     record Box<T>(T content) {}
 
-    record Account(long id, @JsonIgnore List<Object> roles, OffsetDateTime opened) {}
+    record Account(long id, List<Object> roles, OffsetDateTime opened) {}
 
     /** Keeps a sorted map from being compared with maps of other key types, whose {@code equals} would throw. */
     record Index(TreeMap<Long, Object> entries) {}
@@ -71,7 +70,7 @@ final class GeneratedValues {
     /** Has neither getters nor a default constructor. */
     static final class Opaque {
         private final Object state;
-        private final transient int count;
+        private final int count;
 
         Opaque(Object state, int count) {
             this.state = state;

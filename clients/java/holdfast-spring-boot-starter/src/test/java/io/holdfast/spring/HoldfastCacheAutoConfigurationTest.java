@@ -74,7 +74,7 @@ class HoldfastCacheAutoConfigurationTest {
     }
 
     @Test
-    void backsOffIfDisabledOrTheApplicationHasACacheManager() {
+    void backsOffBesideRedisOrTheApplicationsCacheManager() {
         application.run(context -> assertThat(context).hasSingleBean(ConcurrentMapCacheManager.class));
         enabled()
                 .withBean("own", CacheManager.class, ConcurrentMapCacheManager::new)
@@ -83,16 +83,23 @@ class HoldfastCacheAutoConfigurationTest {
     }
 
     @Test
-    void beansThatConfigureRedisCachesGetWarnings() {
-        try (var log = new CapturedLog(IgnoredCacheSettings.class)) {
-            enabled()
-                    .withBean(RedisCacheConfiguration.class, RedisCacheConfiguration::defaultCacheConfig)
-                    .withBean(RedisCacheManagerBuilderCustomizer.class, () -> builder -> {})
-                    .run(context -> assertThat(context).hasSingleBean(HoldfastCacheManager.class));
-            assertThat(log.containing("RedisCacheConfiguration has no effect")).hasSize(1);
-            assertThat(log.containing("RedisCacheManagerBuilderCustomizer has no effect"))
-                    .hasSize(1);
+    void replacesOnlyLocalCachesByDefault() {
+        var local = application.withClassLoader(new FilteredClassLoader("org.springframework.data.redis"));
+        local.run(context -> assertThat(context).hasSingleBean(HoldfastCacheManager.class));
+        for (var choice : List.of("spring.cache.type=simple", "holdfast.client.cache.enabled=false")) {
+            local.withPropertyValues(choice)
+                    .run(context -> assertThat(context).hasSingleBean(ConcurrentMapCacheManager.class));
         }
+    }
+
+    @Test
+    void beansThatConfigureRedisCachesFailTheStartup() {
+        assertStartupFails(
+                enabled().withBean(RedisCacheConfiguration.class, RedisCacheConfiguration::defaultCacheConfig),
+                "RedisCacheConfiguration has no effect");
+        assertStartupFails(
+                enabled().withBean(RedisCacheManagerBuilderCustomizer.class, () -> builder -> {}),
+                "RedisCacheManagerBuilderCustomizer has no effect");
     }
 
     @Test
@@ -130,6 +137,12 @@ class HoldfastCacheAutoConfigurationTest {
     }
 
     @Test
+    void ttlOfZeroMeansNoExpiry() {
+        enabled("defaults.ttl=0").run(context -> users(context).put("ann", "Ann"));
+        assertThat(server.node.calls).anyMatch(call -> call.target().endsWith("/ann?ttl=0ms"));
+    }
+
+    @Test
     void customCodecIgnoresOtherFormatsAndCachesOnlyValuesThatItRestores() {
         enabled().run(context -> users(context).put("ann", "Ann"));
         enabled("caches.users.codec=text").withBean("text", TextCodec.class).run(context -> {
@@ -163,10 +176,6 @@ class HoldfastCacheAutoConfigurationTest {
     void startupFailsIfTheConfigurationCannotWork() {
         assertStartupFails(enabled("caches.users.codec=missing"), "holdfast.client.cache.caches.users.codec");
         assertStartupFails(enabled("caches.users.ttl=-1s"), "at least 1ms");
-        assertStartupFails(
-                enabled("transaction-aware=true")
-                        .withClassLoader(new FilteredClassLoader("org.springframework.transaction")),
-                "spring-tx");
         Supplier<Holdfast> client = () -> Holdfast.connect(server.node.address());
         assertStartupFails(
                 enabled().withBean("first", Holdfast.class, client).withBean("second", Holdfast.class, client),

@@ -234,7 +234,39 @@ class HoldfastCacheTest {
         gate.complete(null);
 
         assertThat(((Cache.ValueWrapper) read.join()).get()).isEqualTo("last");
-        assertThat(node.calls).extracting(FakeNode.Call::method).endsWith("PUT", "DELETE", "POST", "PUT", "GET");
+        assertThat(node.calls)
+                .filteredOn(call -> !call.target().contains("evicted"))
+                .extracting(FakeNode.Call::method)
+                .endsWith("PUT", "DELETE", "POST", "PUT", "GET");
+    }
+
+    @Test
+    void failedPutEvictsThePreviousValue() {
+        cache.put("ann", "previous");
+        node.on("PUT " + ENTRY, Answer.problem(403, "forbidden"));
+        assertThatThrownBy(() -> cache.put("ann", "next")).isInstanceOf(HoldfastException.class);
+        assertThat(cache.get("ann")).isNull();
+    }
+
+    @Test
+    void evictionsAreRepeatedEvenIfTheyWereTheFirstUseOfTheCache() {
+        var isDown = new AtomicBoolean(true);
+        node.on(
+                "/caches/",
+                call -> isDown.get() ? Answer.problem(503, "no-leader") : Answer.json(200, Map.of("items", List.of())));
+        try (var client = node.client().cacheRequestLimit(Duration.ofSeconds(1)).build()) {
+            var users = HoldfastCacheManager.builder(client).build().getCache("down");
+            for (var eviction :
+                    List.<Runnable>of(() -> users.evict("ann"), () -> users.evictIfPresent("bob"), users::clear)) {
+                assertThatThrownBy(eviction::run).isInstanceOf(HoldfastException.class);
+            }
+            node.calls.clear();
+            isDown.set(false);
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> !node.calls("/down/purge").isEmpty());
+            assertThat(node.calls("/down/entries/batch-delete").getLast().text())
+                    .contains("ann", "bob");
+        }
     }
 
     @Test

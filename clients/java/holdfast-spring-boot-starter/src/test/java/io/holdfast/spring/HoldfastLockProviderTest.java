@@ -39,7 +39,7 @@ class HoldfastLockProviderTest {
     }
 
     private SimpleLock lock(Duration atMost, Duration atLeast) {
-        return new HoldfastLockProvider(holdfast)
+        return new HoldfastLockProvider(holdfast, "", Duration.ofDays(1))
                 .lock(new LockConfiguration(Instant.now(), "report", atMost, atLeast))
                 .orElseThrow();
     }

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
@@ -28,7 +27,7 @@ import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 import reactor.core.publisher.Mono;
 
-/** Tests what {@link WithLock} does without a cluster: names, warnings and mocks. */
+/** Tests what {@link WithLock} does without a cluster: names, refusals and mocks. */
 @SpringJUnitConfig({LockAnnotationConfiguration.class, LockAnnotationTest.Accounts.class})
 class LockAnnotationTest {
 
@@ -112,37 +111,29 @@ class LockAnnotationTest {
     }
 
     @Test
-    void doubtfulNamesAreWarnedAboutOnce() {
-        try (var log = new CapturedLog(WithLock.class)) {
-            Stream.of(null, null, List.of(1, 2), List.of(3)).forEach(accounts::tokenFor);
-            assertThat(log.containing("'account' + #p0 contains null")).hasSize(1);
-            assertThat(log.containing("'account' + #p0 joins a collection")).hasSize(1);
-        }
+    void collectionThatIsJoinedIntoOneNameIsRefused() {
+        assertThatThrownBy(() -> accounts.tokenFor(List.of(1, 2)))
+                .hasMessageContaining("'account' + #p0 joins a collection");
     }
 
     @Test
-    void incompleteResultsAreWarnedAbout() {
-        try (var log = new CapturedLog(WithLock.class)) {
-            accounts.all("result/complete", CompletableFuture.completedStage(1));
-            assertThat(log.containing("result/")).isEmpty();
-            accounts.all("result/future", new CompletableFuture<>());
-            mock(HoldfastTemplate.class, Answers.CALLS_REAL_METHODS)
-                    .withLock("result/mono", Duration.ZERO, token -> Mono.never());
-            assertThat(log.containing("result/")).hasSize(2);
-        }
+    void incompleteResultsAreRefused() {
+        assertThat(accounts.all("complete", CompletableFuture.completedStage(1)))
+                .isNotNull();
+        assertThatThrownBy(() -> accounts.all("future", new CompletableFuture<>()))
+                .hasMessageContaining("join()");
+        var partial = mock(HoldfastTemplate.class, Answers.CALLS_REAL_METHODS);
+        assertThatThrownBy(() -> partial.withLock("mono", Duration.ZERO, token -> Mono.never()))
+                .hasMessageContaining("block()");
     }
 
     @Test
-    void adviceThatCannotEncloseTheLockIsWarnedAbout() {
-        try (var log = new CapturedLog(WithLock.class)) {
-            new ApplicationContextRunner()
-                    .withUserConfiguration(LockAnnotationConfiguration.class, Jobs.class)
-                    .withBean(LockProvider.class, () -> configuration -> Optional.empty())
-                    .run(context -> context.getBean(Jobs.class).plainJob());
-            assertThat(log.containing("@EnableSchedulerLock(order"))
-                    .singleElement()
-                    .asString()
-                    .contains("transactionalJob");
-        }
+    void adviceThatCannotEncloseTheLockFailsTheStartup() {
+        new ApplicationContextRunner()
+                .withUserConfiguration(LockAnnotationConfiguration.class, Jobs.class)
+                .withBean(LockProvider.class, () -> configuration -> Optional.empty())
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContainingAll("transactionalJob", "@EnableSchedulerLock(order"));
     }
 }

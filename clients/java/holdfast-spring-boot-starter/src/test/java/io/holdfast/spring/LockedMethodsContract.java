@@ -22,7 +22,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Tests how locks, sends and warnings are ordered with transactions. */
+/** Tests how locks and sends are ordered with transactions. */
 abstract class LockedMethodsContract extends SharedContextContract {
 
     interface Store<T> {
@@ -68,7 +68,7 @@ abstract class LockedMethodsContract extends SharedContextContract {
                 .withPropertyValues(
                         "holdfast.client.name-prefix=app/",
                         "holdfast.client.queues[0].name=deferred",
-                        "holdfast.client.queues[1].name=warned");
+                        "holdfast.client.queues[1].name=immediate");
     }
 
     @BeforeEach
@@ -117,6 +117,20 @@ abstract class LockedMethodsContract extends SharedContextContract {
                     template.lockForTransaction(name, WAIT);
                     work.run();
                 }),
+                work -> inTransaction(() -> {
+                    for (int time = 0; time < 2; time++) {
+                        assertThat(template.lock(name).tryLock()).isTrue();
+                        template.lock(name).unlock();
+                    }
+                    work.run();
+                }),
+                work -> {
+                    assertThat(template.lock(name).tryLock()).isTrue();
+                    inTransaction(() -> {
+                        template.lock(name).unlock();
+                        work.run();
+                    });
+                },
                 work -> template.withLock(name, WAIT, token -> {
                     update(name + "/inner", work);
                     return token;
@@ -132,7 +146,7 @@ abstract class LockedMethodsContract extends SharedContextContract {
                     .isInstanceOf(NumberFormatException.class);
             assertThat(isHeld("held")).isFalse();
         }
-        assertThat(seen).containsExactly(true, true, true, true);
+        assertThat(seen).hasSize(6).containsOnly(true);
     }
 
     @Test
@@ -233,33 +247,27 @@ abstract class LockedMethodsContract extends SharedContextContract {
     }
 
     @Test
-    void effectsBeforeTheCommitAreWarnedAboutOnce() {
-        var caches = HoldfastCacheManager.builder(context.getBean(Holdfast.class));
-        var cache = caches.build().getCache("warned");
-        var accepting = caches.transactionAware(false).build().getCache("warned");
-        var lock = template.lock("warned");
-        Runnable effects = () -> {
-            assertThat(lock.tryLock()).isTrue();
-            lock.unlock();
-            template.send("warned", "");
-            cache.put("a", "b");
+    void sendIsRefusedAndUnlockIsDeferredOnlyWhileATransactionMayWrite() throws InterruptedException {
+        inTransaction(() -> {
+            assertThatThrownBy(() -> template.send("immediate", ""))
+                    .hasMessageContainingAll("sendAfterCommit", "sendNow");
+            assertThatThrownBy(() -> template.sendAll("immediate", List.of(""))).hasMessageContaining("sendAllNow");
+            assertThatThrownBy(() -> template.publish("news", "a", "")).hasMessageContaining("publishAfterCommit");
+            assertThatThrownBy(() -> template.topic("news")).hasMessageContaining("publishNow");
+            template.sendNow("immediate", "now");
+        });
+        Consumer<String> effects = body -> {
+            template.send("immediate", body);
+            assertThat(template.lock("immediate").tryLock()).isTrue();
+            template.lock("immediate").unlock();
+            assertThat(isHeld("immediate")).isFalse();
         };
-        try (var log = new CapturedLog(TransactionWarning.class)) {
-            effects.run();
-            inTransaction(() -> afterCommit(effects));
-            inTransaction(() -> {
-                template.lockForTransaction("warned", WAIT);
-                template.sendAfterCommit("warned", "");
-                accepting.put("a", "b");
-            });
-            assertThat(log.containing("warned")).isEmpty();
-
-            inTransaction(effects);
-            inTransaction(effects);
-            assertThat(log.containing("warned"))
-                    .zipSatisfy(
-                            List.of("@WithLock", "sendAfterCommit", "transaction-aware"),
-                            (message, remedy) -> assertThat(message).contains(remedy));
-        }
+        inTransaction(() -> afterCommit(() -> effects.accept("callback")));
+        var reader = new TransactionTemplate(manager);
+        reader.setReadOnly(true);
+        reader.executeWithoutResult(status -> effects.accept("read-only"));
+        assertThat(context.getBean(Holdfast.class).queue("immediate").receive(10, WAIT))
+                .extracting(message -> message.body().text())
+                .containsExactlyInAnyOrder("now", "callback", "read-only");
     }
 }

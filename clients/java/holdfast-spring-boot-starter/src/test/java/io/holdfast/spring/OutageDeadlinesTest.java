@@ -80,7 +80,6 @@ class OutageDeadlinesTest {
         application.withBean(ObservationRegistry.class, () -> observations).run(context -> {
             var template = context.getBean(HoldfastTemplate.class);
             var caches = HoldfastCacheManager.builder(context.getBean(Holdfast.class))
-                    .transactionAware(true)
                     .build();
             new TransactionTemplate(new FakeTransactions()).executeWithoutResult(status -> {
                 caches.getCache("down").evict("key");

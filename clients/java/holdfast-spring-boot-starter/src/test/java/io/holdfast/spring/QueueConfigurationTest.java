@@ -4,6 +4,7 @@ import static io.holdfast.spring.Applications.assertStartupFails;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.holdfast.client.Content;
 import io.holdfast.client.FakeNode;
 import io.holdfast.client.FakeNode.Answer;
@@ -21,8 +22,6 @@ import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.messaging.support.MessageBuilder;
 import org.springframework.scheduling.annotation.Async;
-import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
-import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -172,31 +171,27 @@ class QueueConfigurationTest {
         assertThat(node.calls).extracting(call -> call.header("Content-Type")).containsExactly("text/xml");
     }
 
-    static class Payments {
-
-        @QueueListener("a")
-        @Transactional
-        public void commits() throws IOException {}
-
-        @QueueListener("b")
-        @Transactional(rollbackFor = Exception.class)
-        public void rollsBack() throws IOException {}
-
-        @QueueListener("c")
-        public void hasNoTransaction() throws IOException {}
+    @Test
+    void ambiguousMapperIsRefusedOnlyForJson() {
+        var ambiguous = application
+                .withBean("first", JsonMapper.class, JsonMapper::new)
+                .withBean("second", JsonMapper.class, JsonMapper::new);
+        ambiguous.run(context -> {
+            var template = context.getBean(HoldfastTemplate.class);
+            assertThat(template.send("orders", "text")).isNotEmpty();
+            assertThatThrownBy(() -> template.send("orders", new Order("Ann"))).hasMessageContaining("@Primary");
+        });
+        assertStartupFails(ambiguous.withBean(Orders.class), "@Primary");
     }
 
     @Test
-    void listenerThatCommitsOnACheckedExceptionIsReported() {
-        try (var log = new CapturedLog(RollbackCheck.class)) {
-            application
-                    .withBean(Payments.class)
-                    .withBean(AnnotationTransactionAttributeSource.class)
-                    .withPropertyValues("holdfast.client.listener.auto-startup=false")
-                    .run(context -> assertThat(log.containing("Payments."))
-                            .singleElement()
-                            .asString()
-                            .contains("Payments.commits", "IOException", "rollbackFor"));
-        }
+    void mapperOfJackson2IsRefusedUnlessThereIsOneOfJackson3() {
+        var old = application
+                .withBean(Orders.class)
+                .withBean(ObjectMapper.class)
+                .withPropertyValues("holdfast.client.listener.auto-startup=false");
+        assertStartupFails(old, "ObjectMapper bean of Jackson 2");
+        old.withBean(JsonMapper.class, JsonMapper::new)
+                .run(context -> assertThat(context).hasNotFailed());
     }
 }

@@ -192,20 +192,17 @@ class RunningJobsTest {
     }
 
     @Test
-    void lockAtMostForModeOutlastsAnOutageThatEndsTheRegularSession() {
-        application
-                .withPropertyValues(
-                        "holdfast.client.shedlock.expiry=lock-at-most-for", "holdfast.client.session.ttl=3s")
-                .run(context -> {
-                    var interrupted = startJob(context, "report", Duration.ofHours(1));
-                    var client = context.getBean(Holdfast.class);
-                    client.locks().lock("regular").lock();
-                    node.on("/keepalive", call -> Answer.NONE);
-                    await().atMost(Duration.ofMinutes(1))
-                            .until(() -> !client.statistics().isSessionAlive());
-                    finish.countDown();
-                    assertThat(interrupted.get()).isFalse();
-                });
+    void jobOutlastsAnOutageThatEndsTheRegularSession() {
+        application.withPropertyValues("holdfast.client.session.ttl=3s").run(context -> {
+            var interrupted = startJob(context, "report", Duration.ofHours(1));
+            var client = context.getBean(Holdfast.class);
+            client.locks().lock("regular").lock();
+            node.on("/keepalive", call -> Answer.NONE);
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> !client.statistics().isSessionAlive());
+            finish.countDown();
+            assertThat(interrupted.get()).isFalse();
+        });
         assertThat(node.calls("POST /api/v1/sessions").get(0).text()).contains("\"ttl\":\"3600000ms\"");
         assertReleasedBeforeTheSessionEnded();
     }

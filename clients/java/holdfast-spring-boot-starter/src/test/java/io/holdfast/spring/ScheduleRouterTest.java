@@ -234,7 +234,7 @@ class ScheduleRouterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"plain, ''", "purge, purge", "disabled, disabled"})
+    @CsvSource({"plain, ''", "purge, purge"})
     void messageOfAStoppedListenerWaitsWhileTheOthersContinue(String listener, String schedule) {
         sendAttempt("m", schedule, 90);
         send("r", "refresh");
@@ -246,6 +246,18 @@ class ScheduleRouterTest {
             eventually(() -> !node.calls("/receipts/m/release").isEmpty());
             assertThat(node.calls("/fail")).isEmpty();
         });
+    }
+
+    @Test
+    void occurrenceOfADisabledScheduleRunsNoMethodAndIsLeftToOtherInstances() {
+        sendAttempt("m", "disabled", 1);
+        application
+                .withBean(Plain.class, () -> new Plain(calls))
+                .withBean(Disabled.class)
+                .run(context ->
+                        eventually(() -> !node.calls("/receipts/m/release").isEmpty()));
+        assertThat(calls).isEmpty();
+        assertThat(node.calls("/fail")).isEmpty();
     }
 
     @Test

@@ -24,12 +24,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
+import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.test.support.AbstractExtensibleLockProviderIntegrationTest;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Nested;
@@ -233,6 +235,17 @@ class SecuredServerTest extends ServerFixture {
         @Override
         public void fuzzTestShouldPass() throws ExecutionException, InterruptedException {
             super.fuzzTestShouldPass();
+        }
+
+        @Test
+        void jobExcludesOthersAfterItsSessionHasEnded() {
+            var job = new LockConfiguration(Instant.now(), "long-job", Duration.ofHours(5), Duration.ZERO);
+            getLockProvider().lock(job).orElseThrow().unlock();
+            try (var crashing = server.client().build()) {
+                assertThat(new HoldfastLockProvider(crashing).lock(job)).isPresent();
+            }
+            eventually(() -> isFree("long-job"));
+            assertThat(getLockProvider().lock(job)).isEmpty();
         }
 
         private boolean isFree(String lock) {

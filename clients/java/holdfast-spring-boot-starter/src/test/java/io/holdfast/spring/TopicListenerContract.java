@@ -3,6 +3,7 @@ package io.holdfast.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.Holdfast;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
@@ -115,6 +116,24 @@ abstract class TopicListenerContract extends SharedContextContract {
 
             assertThat(reply.body().text()).isEqualTo("42");
         }
+    }
+
+    @Test
+    void laterReleaseAddsItsPatternsButCannotChangeTheTopic() {
+        var declaring = node().application()
+                .withPropertyValues("holdfast.client.queues[0].name=shop.audit", "holdfast.client.queues[0].ttl=0");
+        for (var pattern : List.of("a", "b")) {
+            declaring
+                    .withPropertyValues(
+                            "holdfast.client.queues[0].topic=shop.audited",
+                            "holdfast.client.queues[0].match=" + pattern)
+                    .run(release -> assertThat(release).hasNotFailed());
+        }
+        assertThat(queues("/shop.audit").path("match"))
+                .extracting(JsonNode::asString)
+                .containsExactly("a", "b");
+        Applications.assertStartupFails(
+                declaring.withPropertyValues("holdfast.client.queues[0].topic=shop.other"), "does not subscribe");
     }
 
     @Test
