@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -27,6 +29,7 @@ record HoldfastContextCustomizer(@Nullable Class<?> owner) implements ContextCus
     private static final String NAME_PREFIX = "holdfast.client.name-prefix";
     private static final String QUEUE_PREFIX = "holdfast.client.queue-prefix";
     private static final String CACHE_TYPE = "spring.cache.type";
+    private static final String CLIENT_FACTORY = "holdfastClientFactory";
     private static final AtomicInteger CONTEXTS = new AtomicInteger();
 
     @Override
@@ -57,10 +60,20 @@ record HoldfastContextCustomizer(@Nullable Class<?> owner) implements ContextCus
                         url,
                         environment.getRequiredProperty(NAME_PREFIX),
                         environment.getRequiredProperty(QUEUE_PREFIX),
-                        context.getBeanProvider(Holdfast.class)));
+                        () -> clients(context)));
         var beans = (BeanDefinitionRegistry) context.getBeanFactory();
         beans.registerBeanDefinition("holdfastTestConnectionDetails", connection);
         beans.registerBeanDefinition("holdfastTester", tester);
+    }
+
+    /** Includes ShedLock's client, which is not a bean. */
+    private static Stream<Holdfast> clients(ConfigurableApplicationContext context) {
+        var beans = context.getBeanProvider(Holdfast.class).stream().toList();
+        var created = context.containsBean(CLIENT_FACTORY)
+                ? (List<?>) context.getBean(CLIENT_FACTORY, Supplier.class).get()
+                : List.of();
+        return Stream.concat(beans.stream(), created.stream().map(Holdfast.class::cast))
+                .distinct();
     }
 
     /**

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.util.Assert;
 
 /**
@@ -23,9 +22,9 @@ public final class HoldfastTester {
     private final NodeRequests node;
     private final String namePrefix;
     private final String queuePrefix;
-    private final ObjectProvider<Holdfast> clients;
+    private final Supplier<Stream<Holdfast>> clients;
 
-    HoldfastTester(String url, String namePrefix, String queuePrefix, ObjectProvider<Holdfast> clients) {
+    HoldfastTester(String url, String namePrefix, String queuePrefix, Supplier<Stream<Holdfast>> clients) {
         this.url = url;
         this.namePrefix = namePrefix;
         this.queuePrefix = queuePrefix;
@@ -81,7 +80,7 @@ public final class HoldfastTester {
     }
 
     /**
-     * Force-releases a lock that a {@link Holdfast} bean of this context holds, and waits until the bean has noticed
+     * Force-releases a lock that this context holds, and waits until its client has noticed
      * the loss. The thread that holds the lock may call this method, for example from a mock.
      *
      * @throws AssertionError if the application does not hold the lock
@@ -105,7 +104,7 @@ public final class HoldfastTester {
     }
 
     private long sum(ToLongFunction<ClientStatistics> counter) {
-        return clients.stream().map(Holdfast::statistics).mapToLong(counter).sum();
+        return clients.get().map(Holdfast::statistics).mapToLong(counter).sum();
     }
 
     private static void pause(long deadline, Supplier<String> failure) {
