@@ -16,6 +16,7 @@ import io.holdfast.client.HoldfastException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -252,7 +253,7 @@ class HoldfastCacheTest {
     void evictionsAreRepeatedEvenIfTheyWereTheFirstUseOfTheCache() {
         var isDown = new AtomicBoolean(true);
         node.on(
-                "/caches/",
+                "",
                 call -> isDown.get() ? Answer.problem(503, "no-leader") : Answer.json(200, Map.of("items", List.of())));
         try (var client = node.client().cacheRequestLimit(Duration.ofSeconds(1)).build()) {
             var users = HoldfastCacheManager.builder(client).build().getCache("down");
@@ -260,12 +261,12 @@ class HoldfastCacheTest {
                     List.<Runnable>of(() -> users.evict("ann"), () -> users.evictIfPresent("bob"), users::clear)) {
                 assertThatThrownBy(eviction::run).isInstanceOf(HoldfastException.class);
             }
-            node.calls.clear();
+            int failed = node.calls("/down/purge").size();
             isDown.set(false);
             await().atMost(Duration.ofMinutes(1))
-                    .until(() -> !node.calls("/down/purge").isEmpty());
-            assertThat(node.calls("/down/entries/batch-delete").getLast().text())
-                    .contains("ann", "bob");
+                    .until(() -> node.calls("/down/purge").size() > failed);
+            var deletions = node.calls("/down/entries/batch-delete");
+            assertThat(deletions.getLast().text()).contains("ann", "bob");
         }
     }
 

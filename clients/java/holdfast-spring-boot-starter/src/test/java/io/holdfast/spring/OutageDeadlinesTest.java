@@ -71,6 +71,7 @@ class OutageDeadlinesTest {
     @Test
     void commitLeavesItsOtherStepsToTheBackgroundAfterOneTimeout() {
         node.on("/caches/down", call -> Answer.problem(503, "no-leader"));
+        node.on("/caches/down/entries/key", call -> Answer.problem(503, "no-leader"));
         node.on(
                 "/batch",
                 call -> Answer.json(200, Map.of("messages", List.of(Map.of("status", 201, "id", "1", "queues", 1)))));

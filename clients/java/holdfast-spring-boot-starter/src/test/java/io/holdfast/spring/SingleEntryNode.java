@@ -25,7 +25,6 @@ final class SingleEntryNode {
             }
             return refused ? Answer.problem(412, "version-differs") : found();
         });
-        node.on("evicted-", call -> Answer.json(200, Map.of()).with("ETag", "\"1\""));
         node.on("DELETE " + ENTRY, call -> {
             stored.set(null);
             return null;
