@@ -127,11 +127,21 @@ public final class HoldfastLock implements Lock {
         if (hold == null) {
             return false;
         }
-        var acquired = new ThreadHold(hold, lease, locks.observer.acquired(name));
+        var acquired = new ThreadHold(hold, lease, observe(hold));
         acquired.add(mode, 1);
         holds.add(name, acquired);
         locks.unlocks.get(); // makes the writes of the previous holder visible
         return true;
+    }
+
+    private Runnable observe(Hold hold) {
+        try {
+            return locks.observer.acquired(name);
+        } catch (RuntimeException | Error e) {
+            try (hold) {
+                throw e;
+            }
+        }
     }
 
     /** Returns false if the hold has been lost. */
@@ -164,6 +174,9 @@ public final class HoldfastLock implements Lock {
     @Override
     public void unlock() {
         var current = own();
+        if (current.count(mode) == 1 && current.hold.isHeld() && locks.observer.defersUnlock(this)) {
+            return;
+        }
         current.add(mode, -1);
         locks.unlocks.incrementAndGet();
         try {
