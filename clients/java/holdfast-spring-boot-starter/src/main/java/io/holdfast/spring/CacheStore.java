@@ -2,6 +2,7 @@ package io.holdfast.spring;
 
 import io.holdfast.client.CacheEntry;
 import io.holdfast.client.CacheLookup;
+import io.holdfast.client.ClusterUnavailableException;
 import io.holdfast.client.Content;
 import io.holdfast.client.EntryOptions;
 import io.holdfast.client.FillLease;
@@ -182,8 +183,18 @@ final class CacheStore {
                     });
         } finally {
             if (!isStored) {
-                remove(() -> cache.delete(key.slot()));
+                remove(() -> delete(key));
             }
+        }
+    }
+
+    /** The client repeats only a limited number of failed deletions. Beyond it, a purge replaces them, and is repeated. */
+    private void delete(CacheKey key) {
+        try {
+            cache.delete(key.slot());
+        } catch (ClusterUnavailableException e) {
+            cache.purge(TAG);
+            throw e;
         }
     }
 

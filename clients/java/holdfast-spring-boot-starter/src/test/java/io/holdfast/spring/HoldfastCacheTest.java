@@ -250,6 +250,27 @@ class HoldfastCacheTest {
     }
 
     @Test
+    void moreFailedEvictionsThanTheClientRemembersClearTheCache() {
+        var isDown = new AtomicBoolean(true);
+        node.on(
+                "",
+                call -> isDown.get() ? Answer.problem(503, "no-leader") : Answer.json(200, Map.of("items", List.of())));
+        try (var client = node.client().cacheRequestLimit(Duration.ofSeconds(1)).build()) {
+            var users = HoldfastCacheManager.builder(client).build().getCache("down");
+            for (int key = 0; key <= 10_000; key++) {
+                var evicted = "user" + key;
+                assertThatThrownBy(() -> users.evict(evicted)).isInstanceOf(HoldfastException.class);
+            }
+            int failed = node.calls("/down/purge").size();
+
+            isDown.set(false);
+
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> node.calls("/down/purge").size() > failed);
+        }
+    }
+
+    @Test
     void evictionsAreRepeatedEvenIfTheyWereTheFirstUseOfTheCache() {
         var isDown = new AtomicBoolean(true);
         node.on(
