@@ -92,6 +92,10 @@ final class LargestRequests {
         return batchGet(list(16 + VALUES, i -> i < 16 ? "\"missing" + i + '"' : "\"v" + (i - 16) + '"'));
     }
 
+    static RawRequest fourValues() {
+        return batchGet(list(4, i -> "\"v" + i + '"'));
+    }
+
     static RawRequest value(int number) {
         return get(ENTRIES + "v" + number % VALUES);
     }

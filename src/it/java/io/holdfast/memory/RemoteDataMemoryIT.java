@@ -17,18 +17,21 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Small requests for large data end neither the node that receives them, nor the leader from which it fetches the data. */
 @Timeout(600)
-@Tag(Lane.SIGNALS)
+@Tag(Lane.MEMORY)
 class RemoteDataMemoryIT {
 
     private static final int READERS = 300;
+    private static final int BATCHES = 70;
+    private static final int OUTCOME_UNKNOWN = 504;
 
     @RegisterExtension
     static final FailureArtifacts ARTIFACTS = new FailureArtifacts();
 
     @Test
     void hundredsOfLargeReadsThroughEachNodeAreServedOrRefused() {
-        var cluster = ARTIFACTS.of(
-                ProcessCluster.open(SmallNode.plan("remote-memory", 2).with("holdfast.data-groups", 1)));
+        var cluster = ARTIFACTS.of(ProcessCluster.open(SmallNode.plan("remote-memory", 2)
+                .with("holdfast.data-groups", 1)
+                .with("holdfast.cluster.voters", 2)));
         var nodes = cluster.names().stream()
                 .map(name -> new SmallNode(cluster, name))
                 .toList();
@@ -44,6 +47,16 @@ class RemoteDataMemoryIT {
                         .isSubsetOf(200, 204, OVERLOADED, UNAVAILABLE);
             }
         }
+
+        // A spare forwards every request, and buffers the leader's response.
+        cluster.join("n3");
+        cluster.awaitReady("n3");
+        var spare = new SmallNode(cluster, "n3");
+        assertThat(spare.sendAtOnce(BATCHES, _ -> LargestRequests.fourValues()))
+                .extracting(Response::status)
+                .contains(200)
+                .isSubsetOf(200, OVERLOADED, UNAVAILABLE, OUTCOME_UNKNOWN);
+        spare.succeed(LargestRequests.value(0));
         nodes.forEach(node -> node.succeed(LargestRequests.value(0)));
     }
 }

@@ -11,9 +11,13 @@ import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.memory.ApiOperation.Slot;
 import io.holdfast.memory.RawConnection.Response;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -35,7 +39,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * document, so that every new operation is included.
  */
 @Timeout(900)
-@Tag(Lane.SIGNALS)
+@Tag(Lane.MEMORY)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RequestMemoryIT {
 
@@ -76,11 +80,15 @@ class RequestMemoryIT {
                 }));
     }
 
-    /** Asserts that no request fails with an error of the server. */
+    /** Asserts that no request fails with an error of the server, and that no single item is refused for lack of memory. */
     private static List<Response> sendAtOnce(int count, RawRequest request) {
         var responses =
                 node.sendAtOnce(count, number -> request.with("Idempotency-Key: k" + System.nanoTime() + number));
-        assertThat(responses).as("%s", request).allMatch(response -> response.status() < 500);
+        assertThat(responses)
+                .as("%s", request)
+                .allMatch(response -> response.status() < 500)
+                .noneMatch(
+                        response -> response.status() < 300 && response.start().contains("no memory for the content"));
         return responses;
     }
 
@@ -126,9 +134,9 @@ class RequestMemoryIT {
                 .map(reader -> dynamicTest(
                         reader.getKey(),
                         () -> assertThat(node.sendAtOnce(READERS, reader.getValue()))
-                                .extracting(Response::status)
-                                .contains(200)
-                                .isSubsetOf(200, 204, OVERLOADED, UNAVAILABLE)));
+                                .anyMatch(response -> response.status() == 200)
+                                .allMatch(response -> List.of(200, 204, OVERLOADED, UNAVAILABLE)
+                                        .contains(response.status()))));
     }
 
     @TestFactory
@@ -186,6 +194,41 @@ class RequestMemoryIT {
             connections.forEach(RawConnection::close);
             node.awaitIdle();
         }
+    }
+
+    /** One connection carries a hundred requests, which arrive before any of them has been admitted. */
+    @Test
+    @Order(4)
+    void burstOverHttp2IsServedOrRefused() throws Exception {
+        node.succeed(RawRequest.put("queues/idle", "{}"));
+        var url = node.cluster().url(node.name());
+        var receive = HttpRequest.newBuilder(url.resolve("/api/v1/queues/idle/receive"))
+                .POST(HttpRequest.BodyPublishers.ofString("{\"wait\":\"3s\"}"))
+                .build();
+        var clients =
+                Stream.generate(HttpClient::newHttpClient).limit(WAITERS / 100).toList();
+        try {
+            for (var client : clients) {
+                var upgrade = HttpRequest.newBuilder(url.resolve("/livez")).build();
+                assertThat(client.send(upgrade, HttpResponse.BodyHandlers.discarding())
+                                .version())
+                        .isEqualTo(HttpClient.Version.HTTP_2);
+            }
+            // A stream is reset if its request is refused before the body has arrived.
+            var statuses = IntStream.range(0, WAITERS - clients.size())
+                    .mapToObj(number -> clients.get(number % clients.size())
+                            .sendAsync(receive, HttpResponse.BodyHandlers.discarding())
+                            .handle((response, _) -> response == null ? CLOSED : response.statusCode()))
+                    .toList();
+
+            assertThat(statuses)
+                    .extracting(CompletableFuture::join)
+                    .contains(204)
+                    .isSubsetOf(204, OVERLOADED, CLOSED);
+        } finally {
+            clients.forEach(HttpClient::shutdownNow);
+        }
+        node.awaitIdle();
     }
 
     @TestFactory

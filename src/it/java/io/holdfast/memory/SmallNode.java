@@ -30,13 +30,15 @@ record SmallNode(ProcessCluster cluster, String name) {
     /** A node that stops reading some requests until others are answered must not block the test. */
     private static final long SEND_SECONDS = 5;
 
-    /** The timeouts are long, so that a busy machine changes no leader and fails no write. */
+    /** The timeouts are long, so that a busy machine changes no leader, fails no write and disconnects no reader. */
     static ClusterPlan plan(String name, int nodes) {
         return ClusterPlan.of(name, nodes)
                 .withJvmOption("-Xmx256m")
                 .withJvmOption("-XX:+ExitOnOutOfMemoryError")
                 .with("holdfast.verify.interval", "1h")
                 .with("holdfast.request-timeout", "45s")
+                .with("server.tomcat.connection-timeout", "60s")
+                .with("server.http2.enabled", true)
                 .with("holdfast.queue.body-max", "1MB")
                 .with("holdfast.raft.election-timeout-min", "4s")
                 .with("holdfast.raft.election-timeout-max", "6s");

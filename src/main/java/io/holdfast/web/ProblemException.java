@@ -1,7 +1,7 @@
 package io.holdfast.web;
 
 /** Aborts a request and answers it with a problem. Cheap: it has no stack trace. */
-public final class ProblemException extends RuntimeException {
+public sealed class ProblemException extends RuntimeException permits MemoryRefusedException {
 
     private static final long serialVersionUID = 1L;
 

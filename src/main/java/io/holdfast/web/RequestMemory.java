@@ -51,7 +51,7 @@ public interface RequestMemory {
     /**
      * Reserves additional memory. The request must not have changed anything that it cannot undo.
      *
-     * @throws ProblemException if the node has no room for it
+     * @throws MemoryRefusedException if the node has no room for it
      */
     void reserve(long bytes);
 

@@ -76,6 +76,13 @@ class NodeRolesTest {
             assertThat(registerAnother(cluster, "n1")).contains("a voter with another disk is named n1");
 
             cluster.stop("n1");
+            assertRefused(() -> cluster.role("n1", NodeRole.EDGE).start("n1"), "but this node has replicas");
+        }
+    }
+
+    @Test
+    void edgeNodeFoundsNoCluster() throws IOException {
+        try (var cluster = open(1, 1)) {
             assertRefused(() -> cluster.role("n1", NodeRole.EDGE).start("n1"), "cannot found a cluster");
         }
     }

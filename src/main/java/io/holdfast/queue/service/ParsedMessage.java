@@ -1,5 +1,6 @@
 package io.holdfast.queue.service;
 
+import io.holdfast.web.MemoryRefusedException;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
 import java.util.Objects;
@@ -13,6 +14,8 @@ public record ParsedMessage(
     public static ParsedMessage of(Supplier<OutgoingMessage> parser) {
         try {
             return new ParsedMessage(parser.get(), null);
+        } catch (MemoryRefusedException e) {
+            throw e;
         } catch (ProblemException e) {
             return new ParsedMessage(null, e.problem());
         }

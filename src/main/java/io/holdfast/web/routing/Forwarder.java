@@ -62,6 +62,8 @@ public final class Forwarder implements AutoCloseable {
     /** The heap for a connection to the leader and an exchange on it. */
     private static final long EXCHANGE_BYTES = 40L << 10;
 
+    private static final long UNCHARGED_BYTES_MAX = 16L << 10;
+
     /** How often to check whether the client is still connected. */
     private static final long PROBE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -173,12 +175,12 @@ public final class Forwarder implements AutoCloseable {
         }
     }
 
-    /** Buffers the response, unless it is that of a read and there is no memory for it; its body is then null. */
+    /** Buffers the response, unless it is large and there is no memory for it; its body is then null. */
     private static BodySubscriber<byte[]> buffer(BufferedRequest bufferedRequest, ResponseInfo response) {
         long length =
                 response.headers().firstValueAsLong(HttpHeaders.CONTENT_LENGTH).orElse(0);
         // The client collects the pieces of a body, and then copies them.
-        return !bufferedRequest.getMethod().equals("GET") || reserve(bufferedRequest, 2 * length)
+        return length <= UNCHARGED_BYTES_MAX || reserve(bufferedRequest, 2 * length)
                 ? BodySubscribers.ofByteArray()
                 : BodySubscribers.replacing(null);
     }
@@ -196,9 +198,12 @@ public final class Forwarder implements AutoCloseable {
             }
             switch (attempt(bufferedRequest, maxWait, leader)) {
                 case Attempt.Answered(var response) -> {
-                    return response.body() == null
+                    if (response.body() != null) {
+                        return new ForwardOutcome.Answered(leader, response);
+                    }
+                    return isRead(bufferedRequest)
                             ? new ForwardOutcome.Full()
-                            : new ForwardOutcome.Answered(leader, response);
+                            : new ForwardOutcome.Unanswered(true, "this node has no memory for the leader's response");
                 }
                 case Attempt.Abandoned _ -> {
                     return mustEnd(bufferedRequest)

@@ -3,11 +3,16 @@ package io.holdfast.web.routing;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import org.apache.coyote.Processor;
 import org.apache.tomcat.util.net.NioChannel;
 import org.apache.tomcat.util.net.NioEndpoint;
 import org.apache.tomcat.util.net.SocketEvent;
 import org.apache.tomcat.util.net.SocketWrapperBase;
+import org.apache.tomcat.util.threads.VirtualThreadExecutor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tomcat's endpoint, except that its port closes as soon as it stops accepting, it retains the address of each client,
@@ -20,6 +25,13 @@ final class HttpEndpoint extends NioEndpoint {
 
     private static final long TLS_CONNECTION_BYTES = 80L << 10;
 
+    /** The additional frame buffers and header tables of a connection that uses HTTP/2. */
+    private static final long HTTP2_BYTES = 48L << 10;
+
+    private static final long COUNT_NANOS = Duration.ofMillis(100).toNanos();
+
+    private volatile long http2Connections;
+    private volatile long countedNanos = System.nanoTime();
     private volatile boolean closing;
     private volatile BooleanSupplier hasRoom = () -> true;
 
@@ -29,7 +41,21 @@ final class HttpEndpoint extends NioEndpoint {
 
     /** The heap that the open connections take, apart from their requests. */
     long connectionBytes() {
-        return connections.size() * (isSSLEnabled() ? TLS_CONNECTION_BYTES : CONNECTION_BYTES);
+        long now = System.nanoTime();
+        if (now - countedNanos > COUNT_NANOS) {
+            countedNanos = now;
+            http2Connections = connections.values().stream()
+                    .filter(connection ->
+                            connection.getCurrentProcessor() instanceof Processor processor && processor.isUpgrade())
+                    .count();
+        }
+        return connections.size() * (isSSLEnabled() ? TLS_CONNECTION_BYTES : CONNECTION_BYTES)
+                + http2Connections * HTTP2_BYTES;
+    }
+
+    @Override
+    public void setExecutor(@Nullable Executor executor) {
+        super.setExecutor(executor instanceof VirtualThreadExecutor ? new PacedExecutor(executor) : executor);
     }
 
     @Override

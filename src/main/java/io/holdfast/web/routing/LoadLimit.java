@@ -4,6 +4,7 @@ import io.holdfast.core.Limit;
 import io.holdfast.core.UsageReport;
 import io.holdfast.core.UsageSource;
 import io.holdfast.web.CapacityProblems;
+import io.holdfast.web.MemoryRefusedException;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
@@ -199,23 +200,24 @@ public final class LoadLimit implements UsageSource {
             }
             if (activeBytes.addAndGet(bytes) > activeBytesMax(content + bytes > SMALL_BYTES_MAX)) {
                 activeBytes.addAndGet(-bytes);
-                throw refusal(content + bytes);
+                throw new MemoryRefusedException(refusal(content + bytes));
             }
             content += bytes;
             contentBytes.addAndGet(bytes);
         }
 
         /** A request that would not even fit into an idle node must not be retried. */
-        private ProblemException refusal(long needed) {
+        private Problem refusal(long needed) {
             long all = budget.getAsLong();
             long most = all - reserveOf(all);
             if (needed + fixedBytes <= most) {
-                return overloaded("this node has no memory for the content of this request now");
+                return overloaded("this node has no memory for the content of this request now")
+                        .problem();
             }
-            return new ProblemException(Problem.of(
+            return Problem.of(
                     ProblemType.BODY_TOO_LARGE,
                     "this request needs more than the " + (most >> 20) + " MB of heap that this node has for requests;"
-                            + " send or ask for less at a time, or give the node a larger heap"));
+                            + " send or ask for less at a time, or give the node a larger heap");
         }
 
         @Override
