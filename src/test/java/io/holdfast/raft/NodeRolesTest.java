@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.apikey.ApiKeyCommand;
 import io.holdfast.apikey.ApiKeyHash;
 import io.holdfast.apikey.ApiKeyId;
+import io.holdfast.apikey.ApiKeyMachine;
 import io.holdfast.cluster.MembershipState;
 import io.holdfast.cluster.NotLeaderException;
 import io.holdfast.cluster.RaftRole;
@@ -77,6 +78,25 @@ class NodeRolesTest {
 
             cluster.stop("n1");
             assertRefused(() -> cluster.role("n1", NodeRole.EDGE).start("n1"), "but this node has replicas");
+        }
+    }
+
+    @Test
+    void soleVoterServesAfterARestartBesideItsDeadDataNode() throws IOException {
+        try (var cluster =
+                open(1, 1).voters(1, Duration.ofMinutes(10)).replicas(3).startAll()) {
+            cluster.role("d1", NodeRole.DATA).join("d1");
+            Eventually.until(() -> cluster.node("n1").view().groups().stream()
+                    .anyMatch(group -> group.peers().size() == 2));
+            cluster.stop("d1");
+            cluster.stop("n1");
+
+            cluster.start("n1");
+
+            Eventually.until(() -> cluster.node("n1").leads());
+            cluster.submit(new ApiKeyCommand.Create(new ApiKeyId(1), "p", new ApiKeyHash(1, 2, 3, 4), Access.ALL, 0));
+            assertThat(cluster.node("n1").<ApiKeyMachine, Integer>read(KEYS, (keys, _) -> keys.count()))
+                    .isEqualTo(1);
         }
     }
 

@@ -45,7 +45,8 @@ public final class OutdatedDisk {
     private static final String ACCEPTANCE = "create the file " + DataDirectory.ACCEPTANCE + " in its data directory";
     private static final Logger LOG = LoggerFactory.getLogger(OutdatedDisk.class);
 
-    private record Checks(AcknowledgementCheck positions, CounterSurvey counters) {
+    /** @param alone the groups that have no other member, so that no other node can have later entries */
+    private record Checks(AcknowledgementCheck positions, CounterSurvey counters, List<LocalGroup> alone) {
 
         DiskVerdict verdict() {
             return counters.verdict(positions.members());
@@ -95,7 +96,14 @@ public final class OutdatedDisk {
         }
         var started = new Checks(
                 new AcknowledgementCheck(setup, peerClients, known, prepared),
-                new CounterSurvey(setup.members(), peerClients, known.peer(), counters.of(known.peer())));
+                new CounterSurvey(setup.members(), peerClients, known.peer(), counters.of(known.peer())),
+                prepared.stream()
+                        .filter(one -> one.members().size() == 1
+                                && one.members().stream()
+                                        .allMatch(member ->
+                                                member.getId().toString().equals(known.peer())))
+                        .map(Prepared::group)
+                        .toList());
         checks = started;
         var asked = started.counters().ask();
         var missing = started.positions().missingAtStart();
@@ -115,6 +123,7 @@ public final class OutdatedDisk {
         var started = checks;
         if (started != null && started.verdict() instanceof DiskVerdict.Unconfirmed) {
             holdBack(true);
+            started.alone().forEach(group -> group.state().trust().awaitNodes(false));
         }
     }
 
@@ -296,9 +305,10 @@ public final class OutdatedDisk {
                         + ACCEPTANCE + '.');
     }
 
-    /** The groups are open, so only a restart can move their data aside. They have never voted. */
+    /** The groups are open, so only a restart can move their data aside. Those with other members have never voted. */
     private void awaitReplacement(String evidence) throws InterruptedException {
         reject(evidence);
+        holdBack(true);
         var names = local.groups().stream()
                 .filter(group -> group.isOpen() || LocalGroups.isCoordination(group))
                 .map(LocalGroup::name)
