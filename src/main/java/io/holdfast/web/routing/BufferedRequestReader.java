@@ -139,6 +139,7 @@ public final class BufferedRequestReader {
             var piece = from.readNBytes(wanted);
             body.write(piece);
             missing = wanted - piece.length;
+            memory.release((long) COPIES * missing);
         } while (missing == 0 && body.size() < most);
         return body.toByteArray();
     }

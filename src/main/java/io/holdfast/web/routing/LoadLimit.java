@@ -46,6 +46,9 @@ public final class LoadLimit implements UsageSource {
     /** Tomcat has two buffers of the size of the flow control window for the body of a request over HTTP/2. */
     private static final long HTTP2_BODY_BYTES = 128L << 10;
 
+    /** This much of what a waiting request reserves is part of its wait, such as its connection to the leader. */
+    private static final long WAIT_CONTENT_BYTES = 48L << 10;
+
     private final LongSupplier budget;
     private final int requestsMax;
     private final int subscriptionsMax;
@@ -179,6 +182,7 @@ public final class LoadLimit implements UsageSource {
 
         private long fixedBytes;
         private long waiting;
+        private long waitAllowance;
         private long content;
         private boolean closed;
 
@@ -186,16 +190,29 @@ public final class LoadLimit implements UsageSource {
             this.fixedBytes = fixedBytes;
         }
 
+        /** Moves the memory of the request out of the part that requests without a wait can always use. */
         private synchronized void beginWait() {
-            waitingBytes.addAndGet(fixedBytes);
+            long bytes = fixedBytes + content;
+            release(content);
             activeBytes.addAndGet(-fixedBytes);
-            waiting += fixedBytes;
             fixedBytes = 0;
+            waitAllowance = WAIT_CONTENT_BYTES;
+            addWaiting(bytes);
+        }
+
+        private void addWaiting(long bytes) {
+            waiting += bytes;
+            waitingBytes.addAndGet(bytes);
         }
 
         @Override
         public synchronized void reserve(long bytes) {
             if (closed) {
+                return;
+            }
+            if (bytes <= waitAllowance && bytes <= freeBytes()) {
+                waitAllowance -= bytes;
+                addWaiting(bytes);
                 return;
             }
             if (activeBytes.addAndGet(bytes) > activeBytesMax(content + bytes > SMALL_BYTES_MAX)) {

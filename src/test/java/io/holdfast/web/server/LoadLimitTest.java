@@ -17,6 +17,7 @@ import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
 import io.holdfast.web.ProblemWriter;
 import io.holdfast.web.RandomIds;
+import io.holdfast.web.RequestMemory;
 import io.holdfast.web.routing.BufferedRequestReader;
 import io.holdfast.web.routing.LoadLimit;
 import io.holdfast.web.routing.RequestBudget;
@@ -24,6 +25,7 @@ import io.holdfast.web.routing.RoutingFilter;
 import io.holdfast.web.routing.SpareFilter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import jakarta.servlet.FilterChain;
+import jakarta.servlet.http.HttpServletRequest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -105,6 +107,22 @@ class LoadLimitTest {
 
         loadLimit.admit(request("POST", "/caches/c/entries/batch-put")).reserve(19 * MEGABYTE);
         assertThat(enters(loadLimit)).isTrue();
+    }
+
+    @Test
+    void forwardedWaitsLeaveMemoryForLargeContent() {
+        var filter = new RoutingFilter(mock(), mock(), loadLimit);
+        FilterChain forward =
+                (request, _) -> RequestMemory.of((HttpServletRequest) request).reserve(40 * 1_024);
+        for (boolean isFull = false; !isFull; ) {
+            var request = request("GET", "/events");
+            request.setParameter("wait", "30s");
+            loadLimit.admit(request);
+            isFull = isRefused(() -> filter.doFilter(request, new MockHttpServletResponse(), forward));
+        }
+
+        var upload = loadLimit.admit(request("PUT", "/caches/c/entries/k"));
+        assertThat(isRefused(() -> upload.reserve(3 * MEGABYTE))).isFalse();
     }
 
     @Test
@@ -244,7 +262,7 @@ class LoadLimitTest {
 
         try (var _ = loadLimit.admit(announced)) {
             assertThat(calls.read(announced, "/api/v1/locks").body()).hasSize(40_000);
-            assertThat(loadLimit.contentBytes()).isBetween(3 * 40_000L, 3 * 60_000L);
+            assertThat(loadLimit.contentBytes()).isEqualTo(3 * 40_000L);
         }
     }
 
