@@ -15,7 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.dao.OptimisticLockingFailureException;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.IsolationLevelDataSourceAdapter;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.TransactionDefinition;
@@ -94,7 +96,21 @@ abstract class StaleStateContract extends WalletFixture {
         }
         holdfast.withLock(lock, WAIT, token -> snapshots.execute(status -> holdfast.lockForTransaction(lock, WAIT)));
         assertThatThrownBy(() -> snapshots.execute(status -> holdfast.lockForTransaction(lock, WAIT)))
-                .hasMessageContainingAll("REPEATABLE READ", lock, "READ_COMMITTED");
+                .hasMessageContainingAll("REPEATABLE READ", lock, "outermost", "READ_COMMITTED");
+    }
+
+    @Test
+    void secondDataSourceThatASuspensionHasDisconnectedIsIgnored() {
+        var second = new JdbcTemplate(new DelegatingDataSource(jdbc.getDataSource()));
+        var inner = new TransactionTemplate(transactions.getTransactionManager());
+        inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        inTransaction(() -> {
+            second.execute("SELECT 1");
+            inner.executeWithoutResult(status -> wallet());
+            assertThat(operations.cents(id)).isZero();
+            operations.add(id);
+        });
+        assertThat(wallet().cents).isOne();
     }
 
     @ParameterizedTest

@@ -212,20 +212,20 @@ abstract class WebLocksContract extends WalletFixture {
     }
 
     @Test
-    void contextThatIsTooLargeToRefreshIsRefused() {
+    void largeContextIsRefreshed() {
         inTransaction(() -> {
-            Stream.generate(wallet()::newCard).limit(100).forEach(entities::persist);
+            Stream.generate(wallet()::newCard).limit(150).forEach(entities::persist);
             entities.flush();
             operations.add(id);
         });
         as(Caller.OPEN_IN_VIEW, () -> {
-            assertThat(wallet().cards).hasSize(101);
-            assertThatThrownBy(() -> operations.add(id))
-                    .hasMessageContaining("103 entities were loaded before the lock");
-            assertThatThrownBy(holdfast.lock(lock)::lock).hasMessageContaining("EntityManager.clear");
+            var cards = wallet().cards;
+            assertThat(cards).hasSize(151);
+            concurrently(() -> wallet().cards.forEach(card -> card.uses++));
+            locked(() -> cards.forEach(card -> card.uses++));
         });
-        start(() -> operations.add(id)).join();
-        assertThat(wallet().cents).isEqualTo(2);
+        inTransaction(
+                () -> assertThat(wallet().cards).extracting(card -> card.uses).containsOnly(2));
     }
 
     @Test

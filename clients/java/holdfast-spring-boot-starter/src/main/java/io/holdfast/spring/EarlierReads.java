@@ -3,7 +3,6 @@ package io.holdfast.spring;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
@@ -29,23 +28,23 @@ final class EarlierReads {
     }
 
     /**
-     * Updates that state after locks have been acquired.
+     * Updates that state after a lock has been acquired.
      *
      * @throws IllegalStateException if it cannot be updated, so that the previous holder's updates could be lost
      */
-    static void refresh(List<String> locks) {
+    static void refresh(String lock) {
         resources().forEach((factory, resource) -> {
             Assert.state(
                     !Transactions.mayWrite() || isolation(factory, resource) != Connection.TRANSACTION_REPEATABLE_READ,
                     () -> "a REPEATABLE READ transaction can miss the updates of the previous holder of the lock "
-                            + locks.getFirst()
-                            + "; put @WithLock on the method that begins the transaction, or use isolation = READ_COMMITTED");
+                            + lock
+                            + "; give the outermost @Transactional method @WithLock, or isolation = READ_COMMITTED");
             if (HAS_JPA && resource instanceof EntityManagerHolder holder) {
                 Assert.state(
                         LockScope.HAS_HIBERNATE && PersistenceContexts.isHibernate(holder),
-                        () -> "only Hibernate's entities can be refreshed for the lock " + locks.getFirst()
+                        () -> "only Hibernate's entities can be refreshed for the lock " + lock
                                 + "; lock before the transaction begins, and set spring.jpa.open-in-view=false");
-                PersistenceContexts.refresh(holder, locks);
+                PersistenceContexts.refresh(holder);
             }
         });
     }
@@ -89,6 +88,7 @@ final class EarlierReads {
         try {
             if (!HAS_JDBC
                     || !(resource instanceof ConnectionHolder holder)
+                    || holder.getConnectionHandle() == null // released when the transaction was suspended
                     || holder.getConnection().getAutoCommit()) {
                 return Connection.TRANSACTION_NONE;
             }

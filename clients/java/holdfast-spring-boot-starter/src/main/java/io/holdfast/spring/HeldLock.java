@@ -5,7 +5,6 @@ import io.holdfast.client.HoldfastLock;
 import io.holdfast.client.LockObserver;
 import java.time.Duration;
 import java.util.Deque;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import org.slf4j.Logger;
@@ -62,7 +61,7 @@ final class HeldLock {
             @Override
             public Runnable acquired(String name) {
                 if (!OWN_CALL.isBound()) {
-                    EarlierReads.refresh(List.of(name));
+                    EarlierReads.refresh(name);
                 }
                 return () -> {};
             }

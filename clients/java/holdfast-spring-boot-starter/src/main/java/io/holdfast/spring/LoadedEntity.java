@@ -65,7 +65,7 @@ final class LoadedEntity {
     }
 
     /** Returns whether the transaction has written the row, which locks it but not the rows of its collections. */
-    boolean isWritten() {
+    private boolean isWritten() {
         return entry.getLockMode() == LockMode.WRITE;
     }
 
@@ -81,7 +81,7 @@ final class LoadedEntity {
         return entity;
     }
 
-    Object id() {
+    private Object id() {
         return entry.getId();
     }
 

@@ -76,7 +76,7 @@ final class LockScope implements AutoCloseable {
             remaining = wait.minusNanos(System.nanoTime() - start);
         }
         if (locks.values().stream().anyMatch(held -> !held.isReentry)) {
-            EarlierReads.refresh(names);
+            EarlierReads.refresh(names.getFirst());
             if (HAS_HIBERNATE && isOutermost) {
                 requireSaved = PersistenceContexts.watchUnsavedChanges(names.getFirst());
             }

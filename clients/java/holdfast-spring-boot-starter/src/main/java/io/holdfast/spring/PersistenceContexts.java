@@ -6,8 +6,6 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hibernate.FlushMode;
 import org.hibernate.Session;
@@ -25,11 +23,6 @@ import org.springframework.util.Assert;
 
 /** Orders the reads and writes of the current thread's Hibernate sessions with its locks. */
 final class PersistenceContexts {
-
-    /** Bounds the queries per acquisition, which would otherwise be quadratic in a loop over many entities. */
-    private static final int ENTITIES_MAX = 100;
-
-    private static final Pattern SEPARATORS = Pattern.compile("[^\\p{L}\\p{N}]+");
 
     private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
 
@@ -76,8 +69,8 @@ final class PersistenceContexts {
         }
     }
 
-    /** Updates the entities that were loaded before the given locks were acquired. */
-    static void refresh(EntityManagerHolder holder, List<String> locks) {
+    /** Updates the entities that were loaded before a lock was acquired. */
+    static void refresh(EntityManagerHolder holder) {
         var session = sessionOf(holder);
         if (session == null) {
             return;
@@ -93,30 +86,10 @@ final class PersistenceContexts {
                     .warn("With open-in-view, a request keeps its database connection while it waits for a lock, so"
                             + " waiters can exhaust the pool and block the holder; set spring.jpa.open-in-view=false");
         }
-        var loaded = LoadedEntity.unprotectedIn(session);
-        var unwritten = loaded.stream().filter(entity -> !entity.isWritten()).toList();
-        Assert.state(
-                unwritten.size() <= ENTITIES_MAX,
-                () -> unwritten.size() + " entities were loaded before the lock " + locks.getFirst() + ", but at most "
-                        + ENTITIES_MAX + " can be refreshed; lock before reading, or call EntityManager.clear first");
-        // A transaction may insert any number of entities, which cannot be told from those that it has updated.
-        var written = loaded.stream().filter(LoadedEntity::isWritten);
-        var entities = loaded.size() <= ENTITIES_MAX
-                ? loaded
-                : Stream.concat(unwritten.stream(), written.filter(namedIn(locks)))
-                        .toList();
+        var entities = LoadedEntity.unprotectedIn(session);
         if (!entities.isEmpty()) {
             readWithoutFlushing(session, () -> entities.forEach(LoadedEntity::refreshIfOutdated));
         }
-    }
-
-    private static Predicate<LoadedEntity> namedIn(List<String> locks) {
-        var names = words(String.join(" ", locks));
-        return entity -> names.contains(words(entity.id().toString()));
-    }
-
-    private static String words(String text) {
-        return SEPARATORS.matcher(" " + text + " ").replaceAll(" ");
     }
 
     private static void readWithoutFlushing(EventSource session, Runnable reads) {
