@@ -3,6 +3,9 @@ package io.holdfast.caching;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 
+import com.github.benmanes.caffeine.cache.CacheLoader;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.CaffeineSpec;
 import io.holdfast.spring.HoldfastAutoConfiguration;
 import io.holdfast.spring.HoldfastCacheAutoConfiguration;
 import io.holdfast.spring.HoldfastCacheManager;
@@ -14,8 +17,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.cache.Caching;
+import javax.cache.configuration.Configuration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,6 +37,7 @@ import org.springframework.boot.cache.autoconfigure.JCacheManagerCustomizer;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.core.env.MapPropertySource;
@@ -55,14 +61,14 @@ class CacheSettingsTest {
     @AutoClose
     private final Warnings warnings = new Warnings("IgnoredCacheSettings");
 
-    private final ApplicationContextRunner withoutBootCache = new ApplicationContextRunner()
+    private final ApplicationContextRunner byDefault = new ApplicationContextRunner()
             .withConfiguration(
                     AutoConfigurations.of(HoldfastAutoConfiguration.class, HoldfastCacheAutoConfiguration.class))
             .withUserConfiguration(Application.class)
             .withPropertyValues(
-                    "holdfast.client.nodes=" + SharedNode.get().addresses()[0],
-                    "holdfast.client.request-limit=1m",
-                    "holdfast.client.cache.enabled=true");
+                    "holdfast.client.nodes=" + SharedNode.get().addresses()[0], "holdfast.client.request-limit=1m");
+    private final ApplicationContextRunner withoutBootCache =
+            byDefault.withPropertyValues("holdfast.client.cache.enabled=true");
     private final ApplicationContextRunner application =
             withoutBootCache.withConfiguration(AutoConfigurations.of(CacheAutoConfiguration.class));
 
@@ -94,6 +100,30 @@ class CacheSettingsTest {
         });
     }
 
+    @ParameterizedTest
+    @MethodSource("providerProperties")
+    void providerThatAPropertyConfiguresIsKept(String name) {
+        assertProviderIsKept(runner -> runner.withPropertyValues("spring.cache." + name + "=value"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            classes = {
+                Caffeine.class, CaffeineSpec.class, CacheLoader.class, CacheManagerCustomizer.class,
+                JCacheManagerCustomizer.class, javax.cache.CacheManager.class, Configuration.class, Cache.class
+            })
+    <T> void providerThatABeanConfiguresIsKept(Class<T> type) {
+        assertProviderIsKept(runner -> runner.withBean(type, () -> mock(type)));
+    }
+
+    private void assertProviderIsKept(UnaryOperator<ApplicationContextRunner> configuration) {
+        // Without Boot's cache support, the context lacks a cache manager if Holdfast provides none.
+        byDefault.run(context -> assertThat(context).hasSingleBean(HoldfastCacheManager.class));
+        byDefault
+                .with(configuration)
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("no CacheResolver specified"));
+    }
+
     @Test
     void expiryOfCaffeineFailsTheStartup() {
         application
@@ -105,12 +135,13 @@ class CacheSettingsTest {
     @Test
     void typeNoneDisablesCachingButKeepsTheCacheManager() {
         for (var runner : List.of(application, withoutBootCache)) {
-            runner.withPropertyValues("spring.cache.type=NONE").run(context -> {
-                assertThat(context).hasSingleBean(CacheManager.class);
-                var cache = context.getBean(HoldfastCacheManager.class).getCache("disabled");
-                cache.put("tea", 3);
-                assertThat(cache.get("tea")).isNull();
-            });
+            runner.withPropertyValues("spring.cache.type=NONE", "spring.cache.caffeine.spec=expireAfterWrite=1m")
+                    .run(context -> {
+                        assertThat(context).hasSingleBean(CacheManager.class);
+                        var cache = context.getBean(HoldfastCacheManager.class).getCache("disabled");
+                        cache.put("tea", 3);
+                        assertThat(cache.get("tea")).isNull();
+                    });
         }
         assertThat(warnings.messages()).isEmpty();
     }

@@ -60,7 +60,19 @@ record IgnoredCacheSettings(ConfigurableEnvironment environment, ConfigurableLis
     @Override
     public void afterSingletonsInstantiated() {
         var type = environment.getProperty("spring.cache.type", "");
-        if (!type.isEmpty() && !type.equalsIgnoreCase("none")) {
+        if (!type.equalsIgnoreCase("none")) {
+            checkOtherProviders(type);
+        }
+        environment.getPropertySources().stream()
+                .flatMap(source -> source instanceof EnumerablePropertySource<?> enumerable
+                        ? Stream.of(enumerable.getPropertyNames())
+                        : Stream.empty())
+                .distinct()
+                .forEach(IgnoredCacheSettings::checkOption);
+    }
+
+    private void checkOtherProviders(String type) {
+        if (!type.isEmpty()) {
             report("spring.cache.type", type, PREFIX + ".enabled");
         }
         REPLACEMENTS.forEach(this::checkProperty);
@@ -71,12 +83,6 @@ record IgnoredCacheSettings(ConfigurableEnvironment environment, ConfigurableLis
         checkBean("org.springframework.data.redis.cache.RedisCacheConfiguration");
         checkBean(BootCache.className("RedisCacheManagerBuilderCustomizer"));
         checkBean(BootCache.className("CacheManagerCustomizer"));
-        environment.getPropertySources().stream()
-                .flatMap(source -> source instanceof EnumerablePropertySource<?> enumerable
-                        ? Stream.of(enumerable.getPropertyNames())
-                        : Stream.empty())
-                .distinct()
-                .forEach(IgnoredCacheSettings::checkOption);
     }
 
     private void checkProperty(String name, String replacement) {
