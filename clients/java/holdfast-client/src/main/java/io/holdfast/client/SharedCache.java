@@ -326,7 +326,12 @@ public final class SharedCache {
 
     /** Writes an entry if the key has none, and returns whether it did. */
     public boolean putIfAbsent(String key, Content value, EntryOptions options) {
-        return put(key, value, options, Condition.NO_ENTRY).isPresent();
+        return insert(key, value, options).isPresent();
+    }
+
+    /** Like {@link #putIfAbsent}, but returns the version of the new entry, which {@link #replace} requires. */
+    public OptionalLong insert(String key, Content value, EntryOptions options) {
+        return put(key, value, options, Condition.NO_ENTRY);
     }
 
     /** Replaces an entry if it still has the given version, and returns whether it did. */

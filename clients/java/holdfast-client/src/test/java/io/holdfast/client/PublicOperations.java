@@ -427,6 +427,11 @@ final class PublicOperations {
         changes("SharedCache.deletePrefix(String)", "", (c, version) -> c.cache.deletePrefix(c.name));
         changes("SharedCache.purge(String[])", "", (c, version) -> c.cache.purge(c.name));
         tests.put(
+                "SharedCache.insert(String, Content, EntryOptions)",
+                c -> c.call(
+                        () -> assertTrue(c.cache.insert(c.name, BODY, OPTIONS).isPresent()),
+                        () -> assertEquals(text, value(c))));
+        tests.put(
                 "SharedCache.putIfAbsent(String, Content, EntryOptions)",
                 c -> c.call(
                         () -> assertTrue(c.cache.putIfAbsent(c.name, BODY, OPTIONS)),

@@ -51,7 +51,7 @@ final class CacheLoads {
     /**
      * Returns the cached or loaded value. An unusable entry is discarded once; if it reappears, the cache is bypassed.
      *
-     * @param withoutLease returns the cached or loaded value if the slot has a placeholder
+     * @param withoutLease returns the cached or loaded value if the slot has a placeholder, or the value must not be shared
      */
     Object get(CacheKey key, ResolvableType type, Supplier<?> loader, Supplier<?> withoutLease) {
         if (isNested(key)) {
@@ -68,12 +68,11 @@ final class CacheLoads {
                 store.hits.increment();
                 return hit.get();
             }
-            if (CacheEntryFormat.isPlaceholder(entry)) {
-                // Discarding it would void the loads of others, whose next placeholder would void this lease, and so
-                // on.
+            // Discarding a placeholder would void the loads of others, whose next one would void this lease, and so on.
+            if (load.isBypassed || CacheEntryFormat.isPlaceholder(entry)) {
                 return withoutLease.get();
             }
-            if (!mayDiscard || load.isBypassed) {
+            if (!mayDiscard) {
                 store.misses.increment();
                 return loader.get();
             }

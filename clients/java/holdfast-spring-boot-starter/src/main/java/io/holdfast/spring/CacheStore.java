@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
@@ -232,15 +233,12 @@ final class CacheStore {
     }
 
     /**
-     * Returns the version that a loaded value must {@link #replace}, which fails after any write or eviction. An empty slot
-     * gets a placeholder. Unlike a fill lease, it is shared by all callers, and delays none of them if it is never used.
-     *
-     * @param missed the entry in the slot, if any
+     * Writes a placeholder unless the slot has an entry. Returns the version that a loaded value must {@link #replace},
+     * which fails after any write or eviction. Unlike a fill lease, a placeholder is shared by all callers, and delays none
+     * of them if it is never used.
      */
-    long reserve(CacheKey key, Optional<CacheEntry> missed) {
-        return missed.map(CacheEntry::version)
-                .orElseGet(() ->
-                        call(() -> cache.put(key.slot(), CacheEntryFormat.PLACEHOLDER, options.ttl(PLACEHOLDER_TTL))));
+    OptionalLong reserve(CacheKey key) {
+        return call(() -> cache.insert(key.slot(), CacheEntryFormat.PLACEHOLDER, options.ttl(PLACEHOLDER_TTL)));
     }
 
     /** Stores a loaded value in place of the reserved version. A failure is only logged. */

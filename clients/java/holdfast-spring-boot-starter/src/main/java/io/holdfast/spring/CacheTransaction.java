@@ -2,6 +2,7 @@ package io.holdfast.spring;
 
 import io.holdfast.client.CacheEntry;
 import io.holdfast.client.Content;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +31,10 @@ final class CacheTransaction implements TransactionSynchronization {
     private final CacheStore store;
     private final CommitDeadline deadline;
     private final Map<String, Change> changes = new LinkedHashMap<>();
+
+    /** The loaded values that only this transaction may read. They are never applied. */
+    private final Map<String, Change> unshared = new HashMap<>();
+
     private final CompletableFuture<Void> completed = new CompletableFuture<>();
     private boolean isCleared;
 
@@ -54,36 +59,59 @@ final class CacheTransaction implements TransactionSynchronization {
         return isCleared || (change != null && change.version() == null);
     }
 
-    /** Returns the entry that this transaction has written, or null if there is none. */
+    /** Returns the entry that this transaction has written or loaded, or null if there is none. */
     Content get(CacheKey key) {
-        var change = changes.get(key.slot());
+        var change = latest(key);
         return change == null ? null : change.content();
+    }
+
+    private Change latest(CacheKey key) {
+        return unshared.getOrDefault(key.slot(), changes.get(key.slot()));
     }
 
     /** Records a write, or an eviction if the content is null. */
     void write(CacheKey key, Content content) {
+        unshared.remove(key.slot());
         changes.put(key.slot(), new Change(key, content, null));
     }
 
     /** Records a loaded value, which is stored only if the entry still has the given version. */
     void fill(CacheKey key, Content content, long version) {
         if (!hasChanged(key)) {
+            unshared.remove(key.slot());
             changes.put(key.slot(), new Change(key, content, version));
         }
     }
 
+    /**
+     * Begins the load of a value that must not be shared.
+     *
+     * @param version the version of the entry that the value stands in for, or null if this transaction has changed the key
+     */
+    void reserveUnshared(CacheKey key, Long version) {
+        unshared.put(key.slot(), new Change(key, CacheEntryFormat.PLACEHOLDER, version));
+    }
+
+    /** Keeps the result of that load, unless this transaction has changed the key meanwhile. */
+    void fillUnshared(CacheKey key, Content content) {
+        unshared.computeIfPresent(key.slot(), (_, reserved) -> new Change(key, content, reserved.version()));
+    }
+
     /** Returns the value that this transaction has loaded to replace the entry, or else the entry's own. */
     Content withFill(CacheKey key, CacheEntry entry) {
-        var change = changes.get(key.slot());
+        var change = latest(key);
         return change != null && Objects.equals(change.version(), entry.version()) ? change.content() : entry.value();
     }
 
     /** Returns a future that completes once this transaction has no loaded value for the key that awaits the commit. */
     CompletableFuture<Void> filled(CacheKey key) {
-        return get(key) == null || hasChanged(key) ? CompletableFuture.completedFuture(null) : completed;
+        return !changes.containsKey(key.slot()) || hasChanged(key)
+                ? CompletableFuture.completedFuture(null)
+                : completed;
     }
 
     void clear() {
+        unshared.clear();
         changes.clear();
         isCleared = true;
     }
@@ -117,6 +145,7 @@ final class CacheTransaction implements TransactionSynchronization {
     }
 
     private void convertToEvictions() {
+        unshared.clear();
         changes.replaceAll((slot, change) -> change.asEviction());
     }
 
@@ -130,6 +159,7 @@ final class CacheTransaction implements TransactionSynchronization {
             submit("key " + slot, () -> apply(effective));
         });
         changes.clear();
+        unshared.clear();
         isCleared = false;
     }
 

@@ -4,6 +4,7 @@ import io.holdfast.client.CacheEntry;
 import io.holdfast.client.Content;
 import io.holdfast.client.SharedCache;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -27,7 +28,7 @@ final class HoldfastCache implements Cache {
     /** Whether this is the view for one call of a {@code @Cacheable} method, whose put stores the result of its miss. */
     private final boolean isForLoad;
 
-    /** The version that the result of the miss must replace; null if it must not be cached. */
+    /** The version that the result of the miss must replace; null if it must not be shared. */
     private volatile Long reserved;
 
     HoldfastCache(String name, CacheStore store, CacheExecutors executors) {
@@ -72,9 +73,14 @@ final class HoldfastCache implements Cache {
     public ValueWrapper get(Object key) {
         var cacheKey = afterQueuedWrites(CacheKey.of(key));
         var transaction = transaction();
-        return transaction != null && transaction.hasChanged(cacheKey)
-                ? decode(cacheKey, transaction.get(cacheKey))
-                : read(cacheKey, transaction, EarlierReads::startNanos);
+        if (transaction == null || !transaction.hasChanged(cacheKey)) {
+            return read(cacheKey, transaction, EarlierReads::startNanos);
+        }
+        var hit = decode(cacheKey, transaction.get(cacheKey));
+        if (hit == null && isForLoad) {
+            transaction.reserveUnshared(cacheKey, null);
+        }
+        return hit;
     }
 
     @Override
@@ -157,6 +163,8 @@ final class HoldfastCache implements Cache {
             write(cacheKey, store.format.encode(cacheKey, value));
         } else if (reserved != null) {
             fill(cacheKey, store.format.encode(cacheKey, value), reserved);
+        } else if (Transactions.isActive()) {
+            transaction().fillUnshared(cacheKey, store.format.encode(cacheKey, value));
         }
     }
 
@@ -275,10 +283,17 @@ final class HoldfastCache implements Cache {
 
     private ValueWrapper read(CacheKey key, CacheTransaction transaction, Supplier<Long> readNanos) {
         var entry = store.getIncludingStale(key);
+        var placeholder = entry.isEmpty() && isForLoad ? store.reserve(key) : OptionalLong.empty();
+        if (entry.isEmpty() && isForLoad && placeholder.isEmpty()) {
+            entry = store.getIncludingStale(key); // another caller has written first
+        }
         var hit = decode(key, fresh(key, entry, transaction));
-        if (hit == null && isForLoad) {
-            long version = store.reserve(key, entry);
+        if (hit == null && isForLoad && (entry.isPresent() || placeholder.isPresent())) {
+            long version = entry.isPresent() ? entry.get().version() : placeholder.getAsLong();
             reserved = store.mayCache(key, readNanos.get()) ? version : null;
+            if (reserved == null && transaction != null) {
+                transaction.reserveUnshared(key, version);
+            }
         }
         return hit;
     }

@@ -93,8 +93,27 @@ abstract class CacheTransactionContract {
                 eviction.run();
                 elsewhere(() -> observer.get("a", () -> "old"));
                 assertThat(cache.get("a", () -> "new")).isEqualTo("new");
+                assertThat(cache.get("a", () -> "loaded twice")).isEqualTo("new");
             });
             assertThat(observed("a")).isNull();
+        }
+    }
+
+    @Test
+    void valueThatOnlyItsTransactionKeepsIsDroppedByEvictionsAndSavepoints() {
+        Runnable savepointRollback = () -> TransactionSynchronizationManager.getSynchronizations()
+                .forEach(each -> each.savepointRollback("savepoint"));
+        for (var change : List.of(() -> cache.evict("a"), cache::clear, savepointRollback)) {
+            commit(() -> {
+                cache.evict("a");
+                cache.get("a", () -> "before");
+                change.run();
+                cache.get("a", () -> {
+                    change.run();
+                    return "during";
+                });
+                assertThat(cache.get("a", () -> "after")).isEqualTo("after");
+            });
         }
     }
 
@@ -132,6 +151,9 @@ abstract class CacheTransactionContract {
                     CompletableFuture.runAsync(eviction, task -> new Thread(task).start())
                             .join();
                     assertThat(cache.get("a", () -> "outdated")).isEqualTo("outdated");
+                    assertThat(cache.get("a", () -> "loaded twice")).isEqualTo("outdated");
+                    elsewhere(() -> observer.evictIfPresent("a"));
+                    assertThat(cache.get("a", () -> "reloaded")).isEqualTo("reloaded");
                 });
                 assertThat(observed("a")).isNull();
                 commit(() -> cache.get("a", () -> "current"));

@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.Cache.ValueRetrievalException;
 import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.core.ResolvableType;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
@@ -103,6 +104,19 @@ class HoldfastCacheTest {
         assertThat(cache.get("ann", this::load)).isEqualTo("Ann 1");
         assertThat(cache.get("ann", this::load)).isEqualTo("Ann 1");
         assertThat(node.calls("PUT " + ENTRY).get(0).header("Fill-Lease")).isEqualTo("3.2.f");
+    }
+
+    @Test
+    void missDoesNotEraseAConcurrentPut() {
+        cache.put("ann", "Ann");
+        var isFirst = new AtomicBoolean(true);
+        node.on(
+                "GET " + ENTRY,
+                call -> isFirst.getAndSet(false) ? Answer.problem(404, "entry-unknown") : server.found());
+
+        assertThat(((HoldfastCache) cache).forLoad(ResolvableType.NONE).get("ann", String.class))
+                .isEqualTo("Ann");
+        assertThat(cache.get("ann", String.class)).isEqualTo("Ann");
     }
 
     @Test
