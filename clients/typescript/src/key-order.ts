@@ -1,8 +1,8 @@
 import { ignore } from "./waiting.js";
 
 interface Change {
-  /** Set while a later write can still take the place of this one. */
-  replace?: ((work: () => Promise<boolean>) => Promise<boolean>) | undefined;
+  /** Set until a write or deletion starts, while a later one of the same kind can take its place. */
+  waiting?: { kind: "write" | "delete"; work: () => Promise<boolean>; result: Promise<boolean> } | undefined;
   ended: Promise<void>;
 }
 
@@ -27,20 +27,20 @@ export class KeyOrder {
     return result;
   }
 
-  /** Like `change`, but replaces a write that is still waiting, so that the writes of a busy key do not pile up. */
-  write(key: string, work: () => Promise<boolean>): Promise<boolean> {
-    const replace = this.#latest.get(key)?.replace;
-    if (replace) return replace(work);
-    let latestWork = work;
-    const result = this.change([key], () => {
-      change.replace = undefined;
-      return latestWork();
+  /** Like `change`, but replaces a waiting change of the same kind, so that those of a busy key do not pile up. */
+  merge(kind: "write" | "delete", key: string, work: () => Promise<boolean>): Promise<boolean> {
+    const earlier = this.#latest.get(key)?.waiting;
+    if (earlier?.kind === kind) {
+      earlier.work = work;
+      return kind === "write" ? earlier.result : earlier.result.then(() => false); // only the first finds a value
+    }
+    const result: Promise<boolean> = this.change([key], () => {
+      change.waiting = undefined;
+      return waiting.work();
     });
+    const waiting = { kind, work, result };
     const change = this.#latest.get(key) as Change;
-    change.replace = (later) => {
-      latestWork = later;
-      return result;
-    };
+    change.waiting = waiting;
     return result;
   }
 

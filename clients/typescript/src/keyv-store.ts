@@ -12,6 +12,7 @@ const DEFAULT_NAMESPACE = "keyv";
 /** If a leader stops responding, writes pause for over 4 s, and one attempt of three may go to that node. */
 const DEFAULT_TIMEOUT_MILLIS = 8000;
 const TTL_MILLIS_MAX = 365 * 86_400_000;
+const TOO_LARGE = 413;
 const WARNING_INTERVAL_MILLIS = 60_000;
 /** How many values an iteration holds at once. */
 const ITERATION_KEYS = 100;
@@ -19,7 +20,10 @@ const ITERATION_KEYS = 100;
 type Operation = "read" | "write" | "delete" | "clear";
 
 export interface KeyvHoldfastOptions {
-  /** The settings with which the cache is created if it does not exist. */
+  /**
+   * The settings with which the cache is created if it does not exist.
+   * With `eviction: "none"`, a failed write keeps the previous value, unless the new one is too large.
+   */
   settings?: CacheSettings;
 }
 
@@ -100,17 +104,17 @@ export class KeyvHoldfast {
     return (await this.getMany(keys)).map((value) => value !== undefined);
   }
 
-  /** If the value is not stored, deletes the previous one, which would otherwise remain readable. */
+  /** If the value is not stored, deletes the previous one where that is safe, because it would remain readable. */
   set(key: string, value: unknown, ttl?: number): Promise<boolean> {
     return this.#report("write", async (layout) => {
       const entry = { key: layout.keyOf(key), value: layout.textOf(key, value), ttl: lifetimeOf(ttl) };
       if (this.#overtaking.covers(key)) return this.#order.after([entry.key]).then(() => true);
       const write = () => this.#cache.set(entry.key, entry.value, { ttl: entry.ttl, tags: [layout.tag] });
-      return this.#order.write(entry.key, () => this.#write(layout, [entry.key], write));
+      return this.#order.merge("write", entry.key, () => this.#write(layout, [entry.key], write));
     });
   }
 
-  /** Returns whether each value was stored. Deletes the previous value of any other. */
+  /** Returns whether each value was stored. Treats any other as `set` does. */
   // biome-ignore lint/suspicious/noExplicitAny: Keyv 5 declares no result, but passes it to its caller
   setMany(pairs: { key: string; value: unknown; ttl?: number | undefined }[]): Promise<any> {
     return this.#report("write", async (layout) => {
@@ -144,7 +148,7 @@ export class KeyvHoldfast {
     return this.#report("delete", (layout) => {
       const entryKey = layout.keyOf(key);
       const deletion = () => this.#delete(layout, [entryKey], () => this.#cache.remove(entryKey));
-      return this.#overtaking.record([key], this.#order.change([entryKey], deletion));
+      return this.#overtaking.record([key], this.#order.merge("delete", entryKey, deletion));
     });
   }
 
@@ -194,13 +198,21 @@ export class KeyvHoldfast {
     return pairs.filter((pair) => pair !== undefined) as [string, Value][];
   }
 
+  /** A cache without eviction may hold the only copy of its values. */
+  get #mayEvict(): boolean {
+    return this.#settings.eviction !== "none";
+  }
+
   async #write<R>(layout: KeyvLayout, keys: string[], write: () => Promise<R>): Promise<R> {
     try {
       return await this.#creating(write);
     } catch (error) {
       if (error instanceof HoldfastError) {
-        const outdated = error instanceof BatchError ? refusedKeys(keys, error) : keys;
-        await this.#delete(layout, outdated, () => this.#cache.deleteMany(outdated)).catch(ignore);
+        const outdated = keys.filter((_, index) => {
+          const result = error instanceof BatchError ? error.results[index] : error;
+          return result instanceof HoldfastError && (this.#mayEvict || result.status === TOO_LARGE);
+        });
+        if (outdated.length) await this.#delete(layout, outdated, () => this.#cache.deleteMany(outdated)).catch(ignore);
       }
       throw error;
     }
@@ -211,7 +223,7 @@ export class KeyvHoldfast {
     try {
       return await this.#creating(deletion);
     } catch (error) {
-      if (isOutage(error) && !keys.every((key) => this.#cache.isDeletionPending(key))) {
+      if (this.#mayEvict && isOutage(error) && !keys.every((key) => this.#cache.isDeletionPending(key))) {
         await this.#cache.purge(layout.tag).catch(ignore);
       }
       throw error;

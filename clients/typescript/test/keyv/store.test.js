@@ -131,6 +131,42 @@ test("the writes of a busy key share requests, and do not hold up other keys", a
   assert.equal(held.length, 2);
 });
 
+test("deletions of a key that wait together share a request", async (t) => {
+  let requests = 0;
+  const url = await startStub((response) => {
+    requests++;
+    response.writeHead(204, { "Holdfast-Node": "n1" }).end();
+  });
+  const client = new Holdfast({ url, ...LONG_TIMEOUTS });
+  t.after(() => client.close());
+  const store = new KeyvHoldfast(client, "c");
+  const deleted = await Promise.all(Array.from({ length: 100 }, () => store.delete("k")));
+  assert.deepEqual(deleted, [true, ...Array(99).fill(false)]);
+  assert.equal(requests, 1);
+});
+
+test("without eviction, an outage deletes no value that the caller has not deleted", async (t) => {
+  let isUp = true;
+  const client = new Holdfast({
+    cacheTimeout: "6s",
+    onWarning: () => {},
+    fetch: async (...request) =>
+      isUp ? fetch(...request) : new Response("", { status: 503, headers: { "Holdfast-Node": "n1" } }),
+  });
+  t.after(() => client.close());
+  const [name, options] = [randomUUID(), { settings: { eviction: "none" } }];
+  const [keyv, other] = [client, holdfast].map((each) => createKeyv(each, name, options));
+  await other.set("k", "old");
+  isUp = false;
+  assert.equal(await keyv.set("k", "new"), false);
+  await keyv.deleteMany(Array.from({ length: 10_001 }, (_, index) => `k${index}`));
+  isUp = true;
+  while (!(await keyv.set("recovered", 1))) await sleep(50);
+  assert.equal(await keyv.get("k"), "old");
+  assert.equal(await other.set("k", OVERSIZED), false);
+  assert.equal(await other.get("k"), undefined);
+});
+
 test("the previous values do not return after an outage, however many changes have failed", async (t) => {
   let isUp = true;
   const unavailable = { status: 503, headers: { "Holdfast-Node": "n1" } };
