@@ -8,6 +8,7 @@ from urllib.request import ProxyHandler, build_opener
 from zoneinfo import ZoneInfo
 
 import pytest
+from stub_node import StubNode
 from support import TIMEOUT, counts, eventually, receive
 
 from holdfast_client import Holdfast, HoldfastError, Outgoing, Queue, TopicSummary
@@ -40,6 +41,14 @@ def test_single_messages_are_redriven_and_advanced(queue: Queue) -> None:
     assert queue.redrive(ids=[first, delayed]) == 1
     queue.deliver_now(delayed)
     assert counts(queue) == {"ready": 2, "dead": 1}
+
+
+def test_pause_leaves_the_directions_to_the_server_unless_one_is_named(stub: StubNode) -> None:
+    with Holdfast(stub.url) as client:
+        client.queue("q").pause_group("a")
+        client.queue("q").pause_group("a", send=False)
+    bodies = [request.body for request in stub.seen("/pause")]
+    assert bodies == [{"group": "a"}, {"group": "a", "send": False, "receive": True}]
 
 
 def test_one_group_is_paused_and_purged(queue: Queue) -> None:

@@ -253,10 +253,11 @@ export class Queue<T = unknown> extends Destination {
     await this.#change("PATCH", `${this.path}/messages/${segment(id)}`, options, { delay: "0s" });
   }
 
-  /** Pauses sending to one message group and receiving from it. */
+  /** Pauses sending to one message group and receiving from it. In a subscription, the default is receiving only. */
   async pauseGroup(group: string, options: PauseOptions = {}): Promise<void> {
-    const { send = true, receive = true, duration, ...rest } = requireOptions(options);
-    const body = members({ group: textOf("group", group), send, receive, for: duration });
+    const { send, receive, duration, ...rest } = requireOptions(options);
+    const directions = (send ?? receive) === undefined ? {} : { send: send ?? true, receive: receive ?? true };
+    const body = members({ group: textOf("group", group), ...directions, for: duration });
     await this.#change("POST", `${this.path}/pause`, rest, body);
   }
 

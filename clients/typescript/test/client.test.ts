@@ -126,3 +126,15 @@ test("a purge continues where the node stopped", async () => {
   assert.equal(await client.queue("a").purge({ states: ["dead"] }), 4);
   assert.deepEqual(bodies, [{ states: ["dead"] }, { states: ["dead"], upTo: ["0-9"] }]);
 });
+
+test("pauseGroup leaves the directions to the server unless the caller names one", async () => {
+  const bodies: unknown[] = [];
+  const client = answering((init) => {
+    bodies.push(new Response(init.body).json());
+    return {};
+  });
+  await client.queue("q").pauseGroup("a");
+  await client.queue("q").pauseGroup("a", { send: false });
+  assert.deepEqual(await Promise.all(bodies), [{ group: "a" }, { group: "a", send: false, receive: true }]);
+  await client.close();
+});

@@ -308,9 +308,14 @@ class AsyncQueue(_Destination):
         await self._context.json(Request("PATCH", f"{self._path}/messages/{segment(message_id)}", {"delay": "0s"}))
 
     async def pause_group(
-        self, group: str, *, send: bool = True, receive: bool = True, duration: Duration | None = None
+        self, group: str, *, send: bool | None = None, receive: bool | None = None, duration: Duration | None = None
     ) -> None:
-        """Pauses sending to one message group and receiving from it. A direction that is False is resumed."""
+        """Pauses sending to one message group and receiving from it. A direction that is False is resumed.
+
+        In a subscription, the default is to pause only receiving.
+        """
+        if send is not None or receive is not None:
+            send, receive = (True if each is None else each for each in (send, receive))
         body = members(group=as_text("group", group), send=send, receive=receive, **{"for": duration})
         await self._context.json(Request("POST", f"{self._path}/pause", body))
 
