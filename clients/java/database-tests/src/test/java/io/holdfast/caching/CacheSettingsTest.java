@@ -116,6 +116,13 @@ class CacheSettingsTest {
         assertProviderIsKept(runner -> runner.withBean(type, () -> mock(type)));
     }
 
+    @Test
+    void statisticsAloneDoNotKeepCaffeine() {
+        byDefault
+                .withPropertyValues("spring.cache.cache-names=vets", "spring.cache.caffeine.spec=recordStats")
+                .run(context -> assertThat(context).hasSingleBean(HoldfastCacheManager.class));
+    }
+
     private void assertProviderIsKept(UnaryOperator<ApplicationContextRunner> configuration) {
         // Without Boot's cache support, the context lacks a cache manager if Holdfast provides none.
         byDefault.run(context -> assertThat(context).hasSingleBean(HoldfastCacheManager.class));

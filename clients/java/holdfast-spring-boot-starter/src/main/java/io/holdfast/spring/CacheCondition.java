@@ -2,6 +2,7 @@ package io.holdfast.spring;
 
 import io.holdfast.client.Holdfast;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -59,10 +60,13 @@ final class CacheCondition implements ConfigurationCondition {
                 && beans.getBeanNamesForType(Holdfast.class, true, false).length == 1
                 && DISTRIBUTED_PROVIDERS.stream()
                         .noneMatch(name -> ClassUtils.isPresent(name, context.getClassLoader()))
-                && PROVIDER_PROPERTIES.stream()
-                        .noneMatch(
-                                name -> binder.bind("spring.cache." + name, Bindable.mapOf(String.class, String.class))
-                                        .isBound())
+                && PROVIDER_PROPERTIES.stream().noneMatch(name -> isConfigured(name, binder))
                 && PROVIDER_BEANS.stream().noneMatch(name -> BootCache.hasBean(name, beans));
+    }
+
+    /** A Caffeine specification that only enables statistics does not count, because Holdfast's caches record them too. */
+    private static boolean isConfigured(String provider, Binder binder) {
+        var properties = binder.bind("spring.cache." + provider, Bindable.mapOf(String.class, String.class));
+        return properties.isBound() && !properties.get().equals(Map.of("spec", "recordStats"));
     }
 }
