@@ -54,6 +54,7 @@ final class DocumentedCommands {
         reasons.put("./holdfast audit verify ", KEYS);
         reasons.put("./holdfast restore", MIRROR);
         reasons.put("./holdfast backup save --from-disk ", "needs a stopped node: DamagedReplicaTrial");
+        reasons.put("touch /var/lib/holdfast/accept-disk", "needs a node that waits for its peers: OutdatedDiskTest");
         reasons.put("java -jar openapi-generator-cli.jar ", "needs the generator: GeneratedClientsIT");
         reasons.put("java -Djarmode=tools ", "PackagedJar does the same");
         reasons.put("java -jar holdfast.jar --holdfast.", "starts another cluster: PlainJarIT, ClusterBackupIT");
