@@ -61,7 +61,8 @@ final class ProblemFields {
         problem.addProperty("victim", new Schema<>().description("The owner whose wait was aborted"));
         problem.addProperty("cycle", list("The cycle of waiting owners, as in the list of deadlocks"));
         problem.addProperty("heldByYou", list("The locks that this owner holds, to be released before it tries again"));
-        problem.addProperty("results", list("The result of each operation of the batch, as in its successful response"));
+        problem.addProperty(
+                "results", list("The result of each operation of the batch, as in its successful response"));
     }
 
     static void addToEvent(Schema<?> event) {
