@@ -57,10 +57,13 @@ record SmallNode(ProcessCluster cluster, String name) {
         }
     }
 
-    /** Repeats the request while the node is overloaded, and expects success. */
+    /** Repeats the request while the node asks for that, as a client does, and expects success. */
     Response succeed(RawRequest request) {
         var response = Eventually.until(
-                TIMEOUT, "room for " + request, () -> send(request), sent -> sent.status() != OVERLOADED);
+                TIMEOUT,
+                "room for " + request,
+                () -> send(request),
+                sent -> sent.status() != OVERLOADED && sent.status() != UNAVAILABLE);
         assertThat(response.status()).as("%s: %s", request, response.start()).isBetween(200, 299);
         return response;
     }
