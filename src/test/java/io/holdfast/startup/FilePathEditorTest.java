@@ -35,6 +35,7 @@ class FilePathEditorTest {
 
         try (var context = start(
                 "holdfast.security.cluster-secret-file=" + relative,
+                "holdfast.security.authentication=required",
                 "holdfast.security.admin-key-file=" + relative,
                 "holdfast.node.data-dir=../data",
                 "holdfast.restore=io/holdfast")) {
