@@ -2,19 +2,18 @@ package io.holdfast.client;
 
 import static io.holdfast.client.Waits.eventually;
 
+import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /** Runs real nodes from the server's jar on loopback. */
@@ -196,12 +195,16 @@ public final class ServerCluster implements AutoCloseable {
         requests.close();
         processes.forEach(Process::destroyForcibly);
         processes.forEach(process -> process.onExit().join());
-        try (Stream<Path> data = Files.walk(directory)) {
-            data.sorted(Comparator.reverseOrder())
-                    .filter(path -> !path.toString().endsWith(".log") && !path.equals(directory))
-                    .forEach(path -> path.toFile().delete());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        deleteExceptLogs(directory.toFile());
+    }
+
+    /** Unlike a walk, tolerates files that vanish: an embedded node stops later than its process. */
+    private static void deleteExceptLogs(File folder) {
+        for (var file : Objects.requireNonNullElse(folder.listFiles(), new File[0])) {
+            deleteExceptLogs(file);
+            if (!file.getName().endsWith(".log")) {
+                file.delete();
+            }
         }
     }
 }
