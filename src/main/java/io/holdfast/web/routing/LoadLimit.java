@@ -20,8 +20,8 @@ import java.util.function.LongSupplier;
  * 429 and does not end the node.
  *
  * <p>Subscriptions and large content cannot use the last part of the budget, the reserve, so that locks can still be
- * acquired. Acquisitions that wait can take half of it. Requests that do not wait can always use that much memory, however many others wait, so that keepalives,
- * releases and sends are still served.
+ * acquired. Acquisitions that wait can take half of it. Requests that do not wait can always use that much memory,
+ * however many others wait, so that keepalives, releases and sends are still served.
  */
 public final class LoadLimit implements UsageSource {
 
