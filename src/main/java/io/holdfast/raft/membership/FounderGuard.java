@@ -15,6 +15,7 @@ import io.holdfast.raft.storage.RestoreMark;
 import io.holdfast.store.Identity;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,12 +60,14 @@ public final class FounderGuard {
      * Whether this leader may add a voter; reports the reason if not. Without other voters, nothing can serve beside
      * a second cluster.
      */
-    boolean admitsVoter() {
+    boolean admitsVoter(String newcomerAddress) {
         if (!cluster.foundsAlone() || nodeRegistry.currentVoters().size() > 1) {
             return true;
         }
+        // The directory lists a newcomer only some time after it has enlisted.
+        var known = peerDirectory.others().stream().map(ClusterNode::address);
         var addresses =
-                peerDirectory.others().stream().map(ClusterNode::address).toList();
+                Stream.concat(known, Stream.of(newcomerAddress)).distinct().toList();
         conflicts.notice(
                 FindingCode.SETTING_INVALID,
                 FindingSubject.node(peerDirectory.self().node()),

@@ -153,7 +153,7 @@ public final class MembershipChanges implements Reconfiguration {
             return new PeerResponse.Declined("the members of " + group.name() + " are about to change");
         }
         if (!AdmissionRules.hasVacancy(nodeRegistry.view(), led, links.get(), voters)
-                || !founderGuard.admitsVoter()
+                || !founderGuard.admitsVoter(asked.newcomer().address())
                 || voterSelection.mustYield(asked.newcomer().node(), System.nanoTime() / 1_000_000)) {
             return new PeerResponse.Admission(Stage.FULL);
         }
