@@ -35,9 +35,10 @@ class RemoteDataMemoryIT {
         var nodes = cluster.names().stream()
                 .map(name -> new SmallNode(cluster, name))
                 .toList();
-        LargestRequests.storeValuesAndMessages(nodes.getFirst());
 
         for (var node : nodes) {
+            // The readers of the previous node may have received all messages.
+            LargestRequests.storeValuesAndMessages(nodes.getFirst());
             node.succeed(LargestRequests.missesThenValues());
             for (IntFunction<RawRequest> requests :
                     List.<IntFunction<RawRequest>>of(LargestRequests::value, _ -> LargestRequests.receive())) {
