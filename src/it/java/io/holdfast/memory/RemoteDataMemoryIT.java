@@ -23,6 +23,7 @@ class RemoteDataMemoryIT {
     private static final int READERS = 300;
     private static final int BATCHES = 70;
     private static final int OUTCOME_UNKNOWN = 504;
+    private static final String FORWARD = "Holdfast-Routing: forward";
 
     @RegisterExtension
     static final FailureArtifacts ARTIFACTS = new FailureArtifacts();
@@ -49,15 +50,15 @@ class RemoteDataMemoryIT {
             }
         }
 
-        // A spare forwards every request, and buffers the leader's response.
+        // A spare that forwards a request buffers the leader's response.
         cluster.join("n3");
         cluster.awaitReady("n3");
         var spare = new SmallNode(cluster, "n3");
-        assertThat(spare.sendAtOnce(BATCHES, _ -> LargestRequests.fourValues()))
+        assertThat(spare.sendAtOnce(BATCHES, _ -> LargestRequests.fourValues().with(FORWARD)))
                 .extracting(Response::status)
                 .contains(200)
                 .isSubsetOf(200, OVERLOADED, UNAVAILABLE, OUTCOME_UNKNOWN);
-        spare.succeed(LargestRequests.value(0));
+        spare.succeed(LargestRequests.value(0).with(FORWARD));
         nodes.forEach(node -> node.succeed(LargestRequests.value(0)));
     }
 }
