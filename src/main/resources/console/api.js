@@ -42,7 +42,9 @@ export function path(fixed, ...names) {
 /** @param {Query} [query] */
 export function search(query = {}) {
   const given = Object.entries(query).filter(([, value]) => Boolean(value) || value === 0);
-  return given.length === 0 ? '' : `?${given.map(([name, value]) => `${name}=${encodeURIComponent(String(value))}`).join('&')}`;
+  return given.length === 0
+    ? ''
+    : `?${given.map(([name, value]) => `${name}=${encodeURIComponent(String(value))}`).join('&')}`;
 }
 
 /** @param {string} to a path below /api/v1 @param {Query} [query] */
@@ -57,13 +59,19 @@ export const address = (to, query) => `${ROOT}api/v1${to}${search(query)}`;
  */
 export async function call(method, to, {query, body, conditions, signal, limit = TIMEOUT_MILLIS, raw} = {}) {
   /** @type {Record<string, string>} */
-  const headers = {Accept: raw ? '*/*' : 'application/json, application/problem+json', 'Holdfast-Routing': 'forward', ...conditions};
+  const headers = {
+    Accept: raw ? '*/*' : 'application/json, application/problem+json',
+    'Holdfast-Routing': 'forward',
+    ...conditions,
+  };
   if (key.get()) {
     headers.Authorization = `Bearer ${key.get()}`;
   }
   if (method !== 'GET') {
     headers['Content-Type'] = 'application/json';
-    headers['Idempotency-Key'] = Array.from(crypto.getRandomValues(new Uint32Array(4)), part => part.toString(36)).join('-');
+    headers['Idempotency-Key'] = Array.from(crypto.getRandomValues(new Uint32Array(4)), part => part.toString(36)).join(
+      '-',
+    );
   }
   const timeout = AbortSignal.timeout(limit);
   let response;
@@ -81,12 +89,20 @@ export async function call(method, to, {query, body, conditions, signal, limit =
     if (signal?.aborted) {
       throw failure;
     }
-    throw new ApiError(0, {detail: method === 'GET' ? 'This node is not responding. Retrying.'
-      : 'This node did not respond. Check whether the change was made before you repeat it.'});
+    throw new ApiError(0, {
+      detail:
+        method === 'GET'
+          ? 'This node is not responding. Retrying.'
+          : 'This node did not respond. Check whether the change was made before you repeat it.',
+    });
   }
   node.name = response.headers.get('Holdfast-Node') || node.name;
   if (raw && response.ok) {
-    return {text, type: response.headers.get('Content-Type'), version: response.headers.get('ETag')?.replace(/\D/g, '')};
+    return {
+      text,
+      type: response.headers.get('Content-Type'),
+      version: response.headers.get('ETag')?.replace(/\D/g, ''),
+    };
   }
   let json;
   try {

@@ -53,6 +53,10 @@ export const lastReport = () => current().report;
 export function diagnosisProblem() {
   const now = performance.now();
   const {report, readAt, failure, startedAt = now} = current();
-  const cause = failure ?? (now - startedAt > SLOW_MILLIS ? `There has been no response for ${duration(now - startedAt)}.` : '');
-  return cause && `${cause} ${report ? `Showing findings from ${duration(now - readAt)} ago.` : 'Problems may exist that are not shown.'}`;
+  const cause =
+    failure ?? (now - startedAt > SLOW_MILLIS ? `There has been no response for ${duration(now - startedAt)}.` : '');
+  return (
+    cause &&
+    `${cause} ${report ? `Showing findings from ${duration(now - readAt)} ago.` : 'Problems may exist that are not shown.'}`
+  );
 }

@@ -24,7 +24,8 @@ const LABELS = {cluster: 'overview', groups: 'member groups'};
 
 const root = document.documentElement;
 
-const isDark = () => root.dataset.theme ? root.dataset.theme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
+const isDark = () =>
+  root.dataset.theme ? root.dataset.theme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
 
 function toggleTheme() {
   root.dataset.theme = isDark() ? 'light' : 'dark';
@@ -55,21 +56,29 @@ function ErrorBanner() {
 
 function DiagnosisBanner() {
   const problem = !app.error && diagnosisProblem();
-  return problem && html`<div class="trouble"><strong role="alert">The diagnosis is unavailable.</strong>${problem}</div>`;
+  return (
+    problem && html`<div class="trouble"><strong role="alert">The diagnosis is unavailable.</strong>${problem}</div>`
+  );
 }
 
 /** @param {{heading: string, pages: string[]}} props */
-const MenuGroup = ({heading, pages}) => pages.length > 0 && html`<div role="group" aria-label=${heading}>
+const MenuGroup = ({heading, pages}) =>
+  pages.length > 0 &&
+  html`<div role="group" aria-label=${heading}>
   <small aria-hidden="true">${heading}</small>
   ${pages.map(name => html`<a href=${to([name])} aria-current=${app.place.page === name ? 'page' : undefined}>${LABELS[name] ?? name}</a>`)}</div>`;
 
 const Menu = () => html`<header class="bar">
   <a class="brand" href="#/cluster"><img src="icon.svg" alt="" width="28" height="28" /><span>Holdfast<small>${app.clusterName}</small></span></a>
-  <nav aria-label="Pages">${Object.entries(MENU).map(([heading, pages]) =>
-    html`<${MenuGroup} heading=${heading} pages=${pages.filter(name => NAVIGATION[name]())} />`)}</nav>
+  <nav aria-label="Pages">${Object.entries(MENU).map(
+    ([heading, pages]) => html`<${MenuGroup} heading=${heading} pages=${pages.filter(name => NAVIGATION[name]())} />`,
+  )}</nav>
   <div class="tools">
     <span class="muted">${node.name && html`Served by <strong>${node.name}</strong>`}</span>
-    <button class="quiet" onClick=${() => { app.live = !app.live; refresh(); }}>${app.live ? 'Pause updates' : 'Resume updates'}</button>
+    <button class="quiet" onClick=${() => {
+      app.live = !app.live;
+      refresh();
+    }}>${app.live ? 'Pause updates' : 'Resume updates'}</button>
     <button class="quiet" onClick=${toggleTheme}>${isDark() ? 'Light' : 'Dark'} theme</button>
     ${key.get() && html`<button class="quiet" onClick=${signOut}>Sign out</button>`}
     ${app.me?.principal && html`<span class="muted">${app.me.principal}, ${app.me.role}</span>`}
@@ -77,7 +86,9 @@ const Menu = () => html`<header class="bar">
 </header>`;
 
 /** Links to the pages above this one. @param {{levels: string[]}} props */
-const Breadcrumbs = ({levels}) => levels.length > 1 && html`<nav class="crumbs" aria-label="Breadcrumbs">
+const Breadcrumbs = ({levels}) =>
+  levels.length > 1 &&
+  html`<nav class="crumbs" aria-label="Breadcrumbs">
   ${levels.slice(0, -1).map((_, index) => html`<${Link} to=${levels.slice(0, index + 1)} />${' / '}`)}</nav>`;
 
 /** @param {{page: Page, place: Place, data: any}} props */

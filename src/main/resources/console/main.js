@@ -8,7 +8,9 @@ import {actions, app, redraw} from './state.js';
 import {html} from './parts/basics.js';
 
 actions.redraw = () => {
-  document.title = [...new Set([app.page?.title(app.place, app.data), app.clusterName, 'Holdfast'])].filter(Boolean).join(' – ');
+  document.title = [...new Set([app.page?.title(app.place, app.data), app.clusterName, 'Holdfast'])]
+    .filter(Boolean)
+    .join(' – ');
   render(html`<${Frame} />`, document.body);
 };
 actions.refresh = poll;
@@ -18,10 +20,15 @@ actions.navigate = hash => {
 };
 
 addEventListener('hashchange', route);
-document.addEventListener('visibilitychange', () => document.hidden ? stopPolling() : poll());
+document.addEventListener('visibilitychange', () => (document.hidden ? stopPolling() : poll()));
 addEventListener('keydown', event => {
   const field = document.querySelector('input[type=search]');
-  if (event.key === '/' && field instanceof HTMLElement && !app.question && !(event.target instanceof HTMLInputElement)) {
+  if (
+    event.key === '/' &&
+    field instanceof HTMLElement &&
+    !app.question &&
+    !(event.target instanceof HTMLInputElement)
+  ) {
     event.preventDefault();
     field.focus();
   }

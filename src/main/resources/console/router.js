@@ -50,13 +50,17 @@ function place() {
       return part;
     }
   });
-  return {page: names[0] || 'cluster', names: names.slice(1).filter(name => name), query: Object.fromEntries(new URLSearchParams(query))};
+  return {
+    page: names[0] || 'cluster',
+    names: names.slice(1).filter(name => name),
+    query: Object.fromEntries(new URLSearchParams(query)),
+  };
 }
 
 export async function poll() {
   clearTimeout(next);
   reading?.abort();
-  const mine = reading = new AbortController();
+  const mine = (reading = new AbortController());
   const shown = app.page;
   if (!shown) {
     return;
@@ -66,7 +70,9 @@ export async function poll() {
   }
   const begun = performance.now();
   try {
-    const data = await shown.load(app.place, (to, query, limit) => call('GET', to, {query, limit, signal: mine.signal}));
+    const data = await shown.load(app.place, (to, query, limit) =>
+      call('GET', to, {query, limit, signal: mine.signal}),
+    );
     if (mine.signal.aborted) {
       return;
     }
@@ -78,7 +84,8 @@ export async function poll() {
     if (mine.signal.aborted) {
       return;
     }
-    app.error = failure instanceof ApiError ? failure : new ApiError(-1, {detail: /** @type {Error} */ (failure).message});
+    app.error =
+      failure instanceof ApiError ? failure : new ApiError(-1, {detail: /** @type {Error} */ (failure).message});
     app.keyError = key.get() ? app.error.message : app.keyError;
   }
   const focused = document.activeElement !== document.body;
@@ -90,7 +97,7 @@ export async function poll() {
   if (app.live && !document.hidden) {
     // A page that is expensive to load, such as a long sorted list, is polled less often.
     const pause = Math.min(POLL_MILLIS_MAX, Math.max(POLL_MILLIS, 3 * (performance.now() - begun)));
-    next = setTimeout(poll, app.error ? POLL_MILLIS : shown.pause ?? pause);
+    next = setTimeout(poll, app.error ? POLL_MILLIS : (shown.pause ?? pause));
   }
 }
 

@@ -41,7 +41,9 @@ let noticeTimer = 0;
 /** @param {string} text */
 export function notify(text) {
   clearTimeout(noticeTimer);
-  noticeTimer = setTimeout(() => { app.notice = ''; }, NOTICE_MILLIS);
+  noticeTimer = setTimeout(() => {
+    app.notice = '';
+  }, NOTICE_MILLIS);
   app.notice = text;
   redraw();
 }
@@ -63,7 +65,8 @@ export function prefixes(role, kind) {
   return me.rules.flatMap(rule => {
     const at = rule.indexOf('@');
     const colon = rule.indexOf(':', at);
-    const covers = ['*', kind].includes(rule.slice(at + 1, colon)) && ROLES.indexOf(rule.slice(0, at)) >= ROLES.indexOf(role);
+    const covers =
+      ['*', kind].includes(rule.slice(at + 1, colon)) && ROLES.indexOf(rule.slice(0, at)) >= ROLES.indexOf(role);
     return covers ? [rule.slice(colon + 1)] : [];
   });
 }

@@ -1,6 +1,11 @@
 // Value formatting.
 
-const UNITS = /** @type {[string, number][]} */ ([['d', 86400], ['h', 3600], ['min', 60], ['s', 1]]);
+const UNITS = /** @type {[string, number][]} */ ([
+  ['d', 86400],
+  ['h', 3600],
+  ['min', 60],
+  ['s', 1],
+]);
 
 /**
  * A duration in its two largest units: "3 d 4 h", "12 s".
@@ -16,7 +21,12 @@ export function duration(millis) {
       parts.push(count > 0 ? `${count} ${unit}` : '');
     }
   }
-  return parts.slice(0, 2).filter(part => part).join(' ') || '0 s';
+  return (
+    parts
+      .slice(0, 2)
+      .filter(part => part)
+      .join(' ') || '0 s'
+  );
 }
 
 /** @param {number} count */
@@ -39,22 +49,28 @@ export const counted = (count, noun, plural = `${noun}s`) => `${number(count)} $
 export const words = code => code.replace(/[_-]|(?<=[a-z])(?=[A-Z])/g, ' ').toLowerCase();
 
 /** A field of the API: "ttl 30 min". @param {[string, any]} field */
-export const formatField = ([name, value]) => name.endsWith('Millis') ? `${words(name.slice(0, -6))} ${duration(value)}` : `${words(name)} ${value}`;
+export const formatField = ([name, value]) =>
+  name.endsWith('Millis') ? `${words(name.slice(0, -6))} ${duration(value)}` : `${words(name)} ${value}`;
 
 /** Quotes a shell argument. @param {string} text */
 export const quoted = text => `'${text.replaceAll("'", `'\\''`)}'`;
 
 /** Quotes a shell argument, unless no shell would interpret it. @param {string} text */
-export const shellWord = text => /^[\w./-][\w./:=-]*$/.test(text) ? text : quoted(text);
+export const shellWord = text => (/^[\w./-][\w./:=-]*$/.test(text) ? text : quoted(text));
 
 /** A number with one decimal place below 10, and abbreviated from 100,000. @param {number} value */
-export const decimal = value => value.toLocaleString('en', value < 1e5 ? {maximumFractionDigits: value < 10 ? 1 : 0} : {notation: 'compact', maximumSignificantDigits: 3});
+export const decimal = value =>
+  value.toLocaleString(
+    'en',
+    value < 1e5 ? {maximumFractionDigits: value < 10 ? 1 : 0} : {notation: 'compact', maximumSignificantDigits: 3},
+  );
 
 /** @param {number} share from 0 to 1 */
 export const percent = share => `${Number((100 * share).toFixed(1))} %`;
 
 /** A duration that may be shorter than a second. @param {number} millis */
-export const latency = millis => millis < 1000 ? `${decimal(millis)} ms` : millis < 10000 ? `${decimal(millis / 1000)} s` : duration(millis);
+export const latency = millis =>
+  millis < 1000 ? `${decimal(millis)} ms` : millis < 10000 ? `${decimal(millis / 1000)} s` : duration(millis);
 
 /** The local time, after the date unless that is today. @param {Date} date */
 export function clock(date) {

@@ -13,7 +13,10 @@ export default [
       'no-implied-eval': 'error',
       'no-var': 'error',
       'prefer-const': 'error',
-      'no-restricted-properties': ['error', ...['innerHTML', 'outerHTML', 'insertAdjacentHTML', 'dangerouslySetInnerHTML'].map(property => ({property}))],
+      'no-restricted-properties': [
+        'error',
+        ...['innerHTML', 'outerHTML', 'insertAdjacentHTML', 'dangerouslySetInnerHTML'].map(property => ({property})),
+      ],
     },
   },
 ];

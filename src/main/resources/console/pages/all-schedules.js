@@ -31,8 +31,10 @@ const list = {
 };
 
 /** @param {any} message as it was defined @param {string} source its JSON text */
-const content = (message, source) => 'body' in message ? {body: sourceOf(source, 'body'), encoding: 'json'}
-  : {body: message.text ?? message.base64, encoding: 'text' in message ? 'text' : 'base64'};
+const content = (message, source) =>
+  'body' in message
+    ? {body: sourceOf(source, 'body'), encoding: 'json'}
+    : {body: message.text ?? message.base64, encoding: 'text' in message ? 'text' : 'base64'};
 
 /** @type {Page} */
 const schedulePage = {
@@ -42,22 +44,42 @@ const schedulePage = {
     const of = path`/queues/${queue}/schedules/${name}`;
     const {text} = await call('GET', of, {raw: true});
     const schedule = JSON.parse(text);
-    return {of, schedule, message: schedule.message && {...schedule.message, ...content(schedule.message, sourceOf(text, 'message'))}};
+    return {
+      of,
+      schedule,
+      message: schedule.message && {...schedule.message, ...content(schedule.message, sourceOf(text, 'message'))},
+    };
   },
 
-  toolbar: ({schedule}) => writes(schedule) && actions(schedule)
-    .map(action => html`<${Action} action=${action.danger ? {...action, next: () => ['schedules']} : action} />`),
+  toolbar: ({schedule}) =>
+    writes(schedule) &&
+    actions(schedule).map(
+      action => html`<${Action} action=${action.danger ? {...action, next: () => ['schedules']} : action} />`,
+    ),
 
   view: ({of, schedule, message}) => html`
     <p class="lead">${State(schedule)} in the queue <${Link} to=${['queues', schedule.queue]} />.</p>
     ${schedule.warnings?.map(warning => html`<${Warning}>${warning}<//>`)}
     <${Panel} title="Schedule" get=${of}>
-      <${Facts} of=${[['When', When(schedule)], ['Next times', schedule.next.length > 0 && schedule.next.map(time)], ['Overlap', schedule.overlap],
-    ['Maximum lateness', schedule.catchUp], ['Sent', number(schedule.sent)], ['Last message', LastMessage(schedule)], ['Last skip', Skips(schedule)],
-    ['Changed by', schedule.principal], ['Message group', message?.group && html`<span class="exact">${message.group}</span>`],
-    ['Priority', message?.priority], ['Delay', message?.delay], ['Time to live', message?.ttl]]} /><//>
-    ${message ? html`<${Payload} body=${message.body} encoding=${message.encoding} contentType=${message.contentType} attributes=${message.attributes} />`
-    : html`<p class="none">The message is shown to keys that may write to this queue.</p>`}`,
+      <${Facts} of=${[
+        ['When', When(schedule)],
+        ['Next times', schedule.next.length > 0 && schedule.next.map(time)],
+        ['Overlap', schedule.overlap],
+        ['Maximum lateness', schedule.catchUp],
+        ['Sent', number(schedule.sent)],
+        ['Last message', LastMessage(schedule)],
+        ['Last skip', Skips(schedule)],
+        ['Changed by', schedule.principal],
+        ['Message group', message?.group && html`<span class="exact">${message.group}</span>`],
+        ['Priority', message?.priority],
+        ['Delay', message?.delay],
+        ['Time to live', message?.ttl],
+      ]} /><//>
+    ${
+      message
+        ? html`<${Payload} body=${message.body} encoding=${message.encoding} contentType=${message.contentType} attributes=${message.attributes} />`
+        : html`<p class="none">The message is shown to keys that may write to this queue.</p>`
+    }`,
 };
 
 export const schedules = [list, queuePage, schedulePage];

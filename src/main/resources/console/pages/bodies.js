@@ -53,15 +53,23 @@ function indented(json) {
 export const Payload = ({body, encoding, contentType, attributes = {}}) => html`
   <${Panel} title="Body" side=${muted([contentType, encoding === 'base64' && 'shown as base64'].filter(Boolean).join(', '))}>
     ${body ? html`<pre class="value" tabindex="0">${encoding === 'json' ? indented(body) : body}</pre>` : html`<p class="none">The body is empty.</p>`}<//>
-  ${Object.keys(attributes).length > 0 && html`<${Panel} title="Attributes">
-    <${Facts} of=${Object.entries(attributes).map(([name, value]) => [name, html`<code class="exact">${value}</code>`])} /><//>`}`;
+  ${
+    Object.keys(attributes).length > 0 &&
+    html`<${Panel} title="Attributes">
+    <${Facts} of=${Object.entries(attributes).map(([name, value]) => [name, html`<code class="exact">${value}</code>`])} /><//>`
+  }`;
 
 /** @param {string} of */
 async function fetchBody(of) {
   try {
     const {text} = await call('GET', of, {raw: true});
     const {body, bodyEncoding, contentType, attributes = {}} = JSON.parse(text);
-    known.set(of, {contentType, attributes, text: bodyEncoding === 'json' ? sourceOf(text, 'body') : String(body), label: bodyEncoding === 'base64' ? 'base64' : ''});
+    known.set(of, {
+      contentType,
+      attributes,
+      text: bodyEncoding === 'json' ? sourceOf(text, 'body') : String(body),
+      label: bodyEncoding === 'base64' ? 'base64' : '',
+    });
   } catch {
     // It was settled meanwhile, and the next refresh removes its row.
   }
@@ -71,7 +79,9 @@ async function fetchBody(of) {
 export async function readBodies(queue, messages) {
   const sizes = new Map(messages.map(message => [`${queue}/messages/${message.id}`, message.bytes]));
   known = new Map([...known].filter(([of]) => sizes.has(of)));
-  await Promise.all([...sizes].filter(([of, size]) => size <= FETCHED_BYTES_MAX && !known.has(of)).map(([of]) => fetchBody(of)));
+  await Promise.all(
+    [...sizes].filter(([of, size]) => size <= FETCHED_BYTES_MAX && !known.has(of)).map(([of]) => fetchBody(of)),
+  );
   return messages;
 }
 
@@ -101,6 +111,9 @@ export function checkSyntax(content, contentType) {
       JSON.parse(content);
     }
   } catch (error) {
-    throw new Error(`This is not valid JSON: ${/** @type {Error} */ (error).message}. Correct it, or use the content type text/plain.`, {cause: error});
+    throw new Error(
+      `This is not valid JSON: ${/** @type {Error} */ (error).message}. Correct it, or use the content type text/plain.`,
+      {cause: error},
+    );
   }
 }

@@ -23,14 +23,24 @@ const list = listing({
   toolbar: () => createButton('cache'),
   columns: [
     names('Cache', 'caches', 'cache'),
-    text('State', ({cache, stats}) => marked(stats.unavailableGroups.length > 0 && html`<${Mark} kind="warn">partitions unavailable<//>`, {kind: 'cache', name: cache})),
+    text('State', ({cache, stats}) =>
+      marked(stats.unavailableGroups.length > 0 && html`<${Mark} kind="warn">partitions unavailable<//>`, {
+        kind: 'cache',
+        name: cache,
+      }),
+    ),
     count('Entries', one => one.stats.entries),
     size('Size', one => one.stats.bytes),
     size('Maximum size', 'maxBytes'),
     text('Eviction', 'eviction'),
     numeric(percent)('Hit ratio (this node)', one => one.stats.hitRatio),
-    numeric(millis => millis < Infinity ? latency(millis) : muted('unlimited'))('Time to live', one => one.ttlMillis || Infinity),
-    text('Backing store', ({backing, stats}) => backing === 'none' ? muted('none') : `${backing}${stats.dirty > 0 ? `, ${number(stats.dirty)} to write` : ''}`),
+    numeric(millis => (millis < Infinity ? latency(millis) : muted('unlimited')))(
+      'Time to live',
+      one => one.ttlMillis || Infinity,
+    ),
+    text('Backing store', ({backing, stats}) =>
+      backing === 'none' ? muted('none') : `${backing}${stats.dirty > 0 ? `, ${number(stats.dirty)} to write` : ''}`,
+    ),
   ],
 });
 
@@ -63,18 +73,27 @@ const deleteByPrefix = (cache, prefix) => ({
 
 /** @param {string} cache */
 const entryColumns = cache => [
-  text('Key', one => html`<${Link} to=${['caches', cache, one.key]} />`), text('State', 'state'), numeric(String)('Version', 'version'), size('Size', 'bytes'),
-  text('', one => hasRole('writer', 'cache', cache) && html`<${Action} action=${deleteEntry(cache, one)}>Delete<//>`)];
+  text('Key', one => html`<${Link} to=${['caches', cache, one.key]} />`),
+  text('State', 'state'),
+  numeric(String)('Version', 'version'),
+  size('Size', 'bytes'),
+  text('', one => hasRole('writer', 'cache', cache) && html`<${Action} action=${deleteEntry(cache, one)}>Delete<//>`),
+];
 
 const PREVIEW_LENGTH = 200;
 
 const preview = ({value, valueEncoding}) => {
   const shown = valueEncoding === 'json' ? JSON.stringify(value) : value;
-  return valueEncoding === 'base64' ? muted('binary') : shown.slice(0, PREVIEW_LENGTH) + (shown.length > PREVIEW_LENGTH ? '…' : '');
+  return valueEncoding === 'base64'
+    ? muted('binary')
+    : shown.slice(0, PREVIEW_LENGTH) + (shown.length > PREVIEW_LENGTH ? '…' : '');
 };
 
 /** @param {{cache: string}} props */
-const Lookup = ({cache}) => html`<form class="acts" onSubmit=${event => { event.preventDefault(); location.hash = to(['caches', cache, event.target.lookup.value]); }}>
+const Lookup = ({cache}) => html`<form class="acts" onSubmit=${event => {
+  event.preventDefault();
+  location.hash = to(['caches', cache, event.target.lookup.value]);
+}}>
   <input name="lookup" aria-label="Key to look up" placeholder="Exact key" required autocomplete="off" spellcheck=${false} /><button>Look up</button></form>`;
 
 /** @type {Page} */
@@ -86,18 +105,36 @@ const one = {
     const of = path`/caches/${name}`;
     const settings = await read(of);
     const [stats, past, page, leases, values] = await Promise.all([
-      read(`${of}/stats`), readHistory(`${of}/history`, read),
-      readRows({of: `${of}/entries`, field: 'keys', query: {prefix: place.query.prefix, limit: 20}, columns: entryColumns(name)}, place, read),
+      read(`${of}/stats`),
+      readHistory(`${of}/history`, read),
+      readRows(
+        {
+          of: `${of}/entries`,
+          field: 'keys',
+          query: {prefix: place.query.prefix, limit: 20},
+          columns: entryColumns(name),
+        },
+        place,
+        read,
+      ),
       settings.clientCopies && hasRole('reader', 'cache') && read('/cache-clients'),
-      place.query.values && read(`${of}/view`, {prefix: place.query.prefix}).catch(error => ({entries: [], problem: error.message}))]);
+      place.query.values &&
+        read(`${of}/view`, {prefix: place.query.prefix}).catch(error => ({entries: [], problem: error.message})),
+    ]);
     return {of, settings, stats, past, page, values, clients: leases?.clients};
   },
 
   toolbar: ({settings, stats}, {names: [name], query: {prefix}}) => html`
-    ${hasRole('writer', 'cache', name) && html`<${Action} action=${writeEntry(name)} primary>Write entry<//><${Action} action=${editResource('cache', settings)}>Edit settings<//>
-      ${settings.backing === 'none' && html`<${Action} action=${deleteByPrefix(name, prefix)}>Delete by prefix<//>`}`}
-    ${hasRole('operator', 'cache', name) && html`<${Action} action=${clear(name)}>Clear<//>
-      <${Action} action=${deleteResource('cache', settings, counted(stats.entries, 'entry', 'entries'))} />`}`,
+    ${
+      hasRole('writer', 'cache', name) &&
+      html`<${Action} action=${writeEntry(name)} primary>Write entry<//><${Action} action=${editResource('cache', settings)}>Edit settings<//>
+      ${settings.backing === 'none' && html`<${Action} action=${deleteByPrefix(name, prefix)}>Delete by prefix<//>`}`
+    }
+    ${
+      hasRole('operator', 'cache', name) &&
+      html`<${Action} action=${clear(name)}>Clear<//>
+      <${Action} action=${deleteResource('cache', settings, counted(stats.entries, 'entry', 'entries'))} />`
+    }`,
 
   view: ({of, settings, stats, past, page, values, clients}, {names: [name], query: {prefix}}) => html`
     <p class="lead">${counted(stats.entries, 'entry', 'entries')}, ${bytes(stats.bytes)} of ${bytes(stats.maxBytes)}.
@@ -107,15 +144,34 @@ const one = {
     <${Panel} title="Entries" get=${`${of}/entries`} query=${{prefix}} side=${html`<${Lookup} cache=${name} />`}>
       <${Filters} /><${Rows} page=${page} columns=${entryColumns(name)} id=${row => row.key} none="No entries." />
       ${settings.backing === 'none' && html`<p><a href=${to(['caches', name], {prefix, values: values ? '' : 'true'})}>${values ? 'Hide values' : 'Watch values'}</a></p>`}<//>
-    ${values && html`<${List} title="Values" get=${`${of}/view`} query=${{prefix}} rows=${values.entries} id=${one => one.key} none=${values.problem ?? 'No entries.'}
-      columns=${[text('Key', 'key'), numeric(String)('Version', 'version'), text('Value', preview)]} />`}
-    ${clients && html`<${List} title="Clients that keep copies" get=${path`/cache-clients`} rows=${clients} id=${one => `${one.node} ${one.client}`}
+    ${
+      values &&
+      html`<${List} title="Values" get=${`${of}/view`} query=${{prefix}} rows=${values.entries} id=${one => one.key} none=${values.problem ?? 'No entries.'}
+      columns=${[text('Key', 'key'), numeric(String)('Version', 'version'), text('Value', preview)]} />`
+    }
+    ${
+      clients &&
+      html`<${List} title="Clients that keep copies" get=${path`/cache-clients`} rows=${clients} id=${one => `${one.node} ${one.client}`}
       none="No client has a lease. The Java client opens one for withLocalCopies()." columns=${[
-  text('Client', 'client'), text('Node', 'node'), count('Copies of all caches', one => one.copies), count('Unconfirmed invalidations', one => one.unconfirmed)]} />`}
+        text('Client', 'client'),
+        text('Node', 'node'),
+        count('Copies of all caches', one => one.copies),
+        count('Unconfirmed invalidations', one => one.unconfirmed),
+      ]} />`
+    }
     <${Panel} title="Statistics" get=${`${of}/stats`}>
-      <${Facts} of=${[['Evicted', number(stats.counts.evicted)], ['Expired', number(stats.counts.expired)], ['Pending write-back', stats.dirty > 0 && number(stats.dirty)],
-    ['Local copies', Object.entries(stats.lines).map(([state, copies]) => `${copies} ${state}`).join(', ')],
-    ...Object.entries(stats.gets).map(([result, times]) => [`Local reads: ${words(result)}`, number(times)])]} /><//>
+      <${Facts} of=${[
+        ['Evicted', number(stats.counts.evicted)],
+        ['Expired', number(stats.counts.expired)],
+        ['Pending write-back', stats.dirty > 0 && number(stats.dirty)],
+        [
+          'Local copies',
+          Object.entries(stats.lines)
+            .map(([state, copies]) => `${copies} ${state}`)
+            .join(', '),
+        ],
+        ...Object.entries(stats.gets).map(([result, times]) => [`Local reads: ${words(result)}`, number(times)]),
+      ]} /><//>
     <${Settings} kind="cache" definition=${settings} />`,
 };
 

@@ -7,14 +7,17 @@ import {List, numeric, text} from '../parts/table.js';
 const REPORT = '/cluster/capacity';
 
 const COLUMNS = [
-  text('Limit', row => row.warning ? html`<${Mark} kind="warn">${row.limit}<//>` : row.limit),
+  text('Limit', row => (row.warning ? html`<${Mark} kind="warn">${row.limit}<//>` : row.limit)),
   numeric(value => html`<${Bar} value=${value} max=${100}>${value} %<//>`)('Full', 'percent'),
   text('Used', usage),
-  text('Largest consumer', 'consumer'), text('Node', 'node'), text('Reclaimed by', 'reclaimedBy'),
+  text('Largest consumer', 'consumer'),
+  text('Node', 'node'),
+  text('Reclaimed by', 'reclaimedBy'),
 ];
 
 /** @param {{title: string, rows: any[]}} props */
-const Limits = ({title, rows}) => html`<${List} title=${title} get=${REPORT} rows=${rows} id=${row => row.limit} none="None." columns=${COLUMNS} />`;
+const Limits = ({title, rows}) =>
+  html`<${List} title=${title} get=${REPORT} rows=${rows} id=${row => row.limit} none="None." columns=${COLUMNS} />`;
 
 /** @type {Page} */
 const page = {

@@ -9,14 +9,19 @@ import {checkSyntax} from './bodies.js';
 import {changedMeanwhile, formatTime, onConflict} from './settings.js';
 
 /** The states of a copy. */
-const COPIES = {S: 'shared: serves local reads', E: 'exclusive: the only copy', M: 'modified: newer than the backing store', I: 'none'};
+const COPIES = {
+  S: 'shared: serves local reads',
+  E: 'exclusive: the only copy',
+  M: 'modified: newer than the backing store',
+  I: 'none',
+};
 
 /** The value that was read last, with its entry and its version. */
 let shown = {of: '', text: '', type: '', version: ''};
 
 async function show(of) {
   try {
-    shown = {of, ...await call('GET', of, {raw: true})};
+    shown = {of, ...(await call('GET', of, {raw: true}))};
     refresh();
   } catch (error) {
     notify(String(error instanceof Error ? error.message : error));
@@ -30,17 +35,28 @@ const hasValue = state => state === 'present';
 const isBinary = content => content.includes('\ufffd') || content.includes('\0');
 
 /** The value, if this version of it was loaded. @param {string} cache @param {any} line */
-const loaded = (cache, line) => shown.of === path`/caches/${cache}/entries/${line.key}` && shown.version === line.version ? shown : undefined;
+const loaded = (cache, line) =>
+  shown.of === path`/caches/${cache}/entries/${line.key}` && shown.version === line.version ? shown : undefined;
 
 /** The time to live that keeps an entry's expiry; for a stale entry, the one that it was written with. @param {any} line */
-const remainingTtl = ({freshMillis, ageMillis}) => typeof freshMillis === 'number' ? Math.max(1, Math.ceil((freshMillis > 0 ? freshMillis : ageMillis + freshMillis) / 1000)) * 1000 : 0;
+const remainingTtl = ({freshMillis, ageMillis}) =>
+  typeof freshMillis === 'number'
+    ? Math.max(1, Math.ceil((freshMillis > 0 ? freshMillis : ageMillis + freshMillis) / 1000)) * 1000
+    : 0;
 
 /** Writes a new entry, or replaces exactly the version of `line`. @param {string} cache @param {any} [line] @returns {Question} */
 export function writeEntry(cache, line) {
   const replaces = line && hasValue(line.state);
   const old = replaces ? loaded(cache, line) : undefined;
   /** @returns {Field} */
-  const period = (id, label, millis, hint = '') => ({id, label, hint, example: 'that of the cache', value: replaces ? formatTime(millis) : '', narrow: true});
+  const period = (id, label, millis, hint = '') => ({
+    id,
+    label,
+    hint,
+    example: 'that of the cache',
+    value: replaces ? formatTime(millis) : '',
+    narrow: true,
+  });
   return {
     title: replaces ? 'Replace the entry' : `Write an entry to ${cache}`,
     text: replaces && `This replaces version ${line.version}. Its tags and remaining lifetime are filled in.`,
@@ -58,8 +74,18 @@ export function writeEntry(cache, line) {
     run: async ({tags, ...values}) => {
       checkSyntax(values.value, values.contentType);
       const key = line?.key ?? values.key;
-      const item = {...filled(values), key, valueEncoding: 'text', tags: tags.split('\n').map(tag => tag.trim()).filter(Boolean), ...replaces ? {ifMatch: line.version} : {ifNoneMatch: '*'}};
-      const {version} = await call('POST', path`/caches/${cache}/entries/batch-put`, {body: {items: [item]}}).then(({items}) => accepted(items[0]))
+      const item = {
+        ...filled(values),
+        key,
+        valueEncoding: 'text',
+        tags: tags
+          .split('\n')
+          .map(tag => tag.trim())
+          .filter(Boolean),
+        ...(replaces ? {ifMatch: line.version} : {ifNoneMatch: '*'}),
+      };
+      const {version} = await call('POST', path`/caches/${cache}/entries/batch-put`, {body: {items: [item]}})
+        .then(({items}) => accepted(items[0]))
         .catch(replaces ? changedMeanwhile(key) : onConflict(`${key} already exists. Look it up to replace it.`));
       return `${key} was written as version ${version}.`;
     },
@@ -82,7 +108,9 @@ export const deleteEntry = (cache, {key}) => ({
 export const entryPage = {
   title: ({names}) => names[1],
   load: ({names: [cache, key]}, read) => read(path`/caches/${cache}/entries/${key}/line`),
-  toolbar: (line, {names: [cache]}) => hasRole('writer', 'cache', cache) && html`
+  toolbar: (line, {names: [cache]}) =>
+    hasRole('writer', 'cache', cache) &&
+    html`
     <${Action} action=${writeEntry(cache, line)} primary>${hasValue(line.state) ? 'Replace value' : 'Write entry'}<//>
     ${line.state !== 'nothing' && html`<${Action} action=${deleteEntry(cache, line)} />`}`,
   view: (line, {names: [cache, key]}) => {
@@ -93,12 +121,23 @@ export const entryPage = {
       ${' '}Home node: ${line.home ?? 'none'}.${pending.length > 0 && html` <${Mark} kind="warn">Waiting for ${pending.join(', ')} to acknowledge an invalidation.<//>`}</p>
     ${line.tags?.length > 0 && html`<p class="tags">Tags: ${line.tags.map(tag => html`<span class="tag">${tag}</span>`)}</p>`}
     <${List} title="Copies" get=${`${of}/line`} rows=${line.nodes} id=${one => one.node} none="No node has a copy in memory. The first read creates one." columns=${[
-  text('Node', 'node'), text('MESI state', one => html`<${Mark} kind=${one.readable ? 'good' : 'off'}>${COPIES[one.state] ?? one.state}<//>`),
-  text('Version', one => one.readable && one.version), left('Lease left', one => one.readable && one.leaseMillis),
-  text('Clients with a copy', one => one.clients?.join(', '))]} />
-    ${hasValue(line.state) && html`<${Panel} title="Value" get=${of}>${loaded(cache, line)
-    ? html`<small>${shown.type}</small><pre class="value" tabindex="0">${isBinary(shown.text) ? 'The value is not UTF-8 text. Download it with curl.' : shown.text}</pre>`
-    : html`<p><button onClick=${() => show(of)}>Load value</button>
-      <small> This creates a copy on this node.</small></p>`}<//>`}`;
+      text('Node', 'node'),
+      text(
+        'MESI state',
+        one => html`<${Mark} kind=${one.readable ? 'good' : 'off'}>${COPIES[one.state] ?? one.state}<//>`,
+      ),
+      text('Version', one => one.readable && one.version),
+      left('Lease left', one => one.readable && one.leaseMillis),
+      text('Clients with a copy', one => one.clients?.join(', ')),
+    ]} />
+    ${
+      hasValue(line.state) &&
+      html`<${Panel} title="Value" get=${of}>${
+        loaded(cache, line)
+          ? html`<small>${shown.type}</small><pre class="value" tabindex="0">${isBinary(shown.text) ? 'The value is not UTF-8 text. Download it with curl.' : shown.text}</pre>`
+          : html`<p><button onClick=${() => show(of)}>Load value</button>
+      <small> This creates a copy on this node.</small></p>`
+      }<//>`
+    }`;
   },
 };

@@ -11,15 +11,28 @@ const KEPT_MAX = 100;
 const CLUSTER_TYPES = 'leader.changed,node.failed,node.recovered';
 
 /** The loaded events, newest first; `now` is undefined before the first response. */
-let feed = {of: '', since: 'oldest', now: /** @type {number | undefined} */ (undefined), events: /** @type {any[]} */ ([])};
+let feed = {
+  of: '',
+  since: 'oldest',
+  now: /** @type {number | undefined} */ (undefined),
+  events: /** @type {any[]} */ ([]),
+};
 
 const isSession = value => /^[0-9a-f]{32}$/.test(value);
 
 /** @param {number} [now] @param {boolean} [named] adds a Name column @returns {Column[]} */
 export const eventColumns = (now, named) => [
-  text('Event', one => html`<span class="figure">${one.type}</span>`), age('Age', one => now && now - one.atMillis),
+  text('Event', one => html`<span class="figure">${one.type}</span>`),
+  age('Age', one => now && now - one.atMillis),
   text('Name', one => named && (isSession(one.name) ? html`<${Session} of=${one.name} />` : one.name)),
-  text('Details', one => Object.entries(one).slice(4).map(([name, value], index) => html`${index > 0 && ', '}${isSession(value) ? html`${name} <${Session} of=${value} />` : formatField([name, value])}`)),
+  text('Details', one =>
+    Object.entries(one)
+      .slice(4)
+      .map(
+        ([name, value], index) =>
+          html`${index > 0 && ', '}${isSession(value) ? html`${name} <${Session} of=${value} />` : formatField([name, value])}`,
+      ),
+  ),
 ];
 
 /**
@@ -32,7 +45,10 @@ export const eventColumns = (now, named) => [
 export async function follow(to, query, read, {isOwn = () => true, live} = {}) {
   const of = to + JSON.stringify(query);
   if (feed.of !== of) {
-    const since = live && !query.types ? `${Math.max(0, parseInt((await read(to, {group: query.group})).last) - KEPT_MAX)}-0` : 'oldest';
+    const since =
+      live && !query.types
+        ? `${Math.max(0, parseInt((await read(to, {group: query.group})).last) - KEPT_MAX)}-0`
+        : 'oldest';
     feed = {of, since, now: undefined, events: []};
   }
   try {
@@ -52,9 +68,20 @@ export async function follow(to, query, read, {isOwn = () => true, live} = {}) {
 const page = {
   title: () => 'Events',
   pause: 200,
-  toolbar: () => hasRole('reader', 'event') && html`<button onClick=${() => filter({types: CLUSTER_TYPES, search: '', prefix: '', group: ''})}>Leader and node changes</button>`,
-  load: ({query}, read) => follow('/events', {types: query.types, group: query.group, prefix: allowedPrefix('event', query.prefix), limit: KEPT_MAX}, read, {live: true}),
-  view: ({events, since, now}, {query}) => html`<${Panel} title="Recent events" get="/events" query=${{...query, search: '', since, wait: '20s'}}>
+  toolbar: () =>
+    hasRole('reader', 'event') &&
+    html`<button onClick=${() => filter({types: CLUSTER_TYPES, search: '', prefix: '', group: ''})}>Leader and node changes</button>`,
+  load: ({query}, read) =>
+    follow(
+      '/events',
+      {types: query.types, group: query.group, prefix: allowedPrefix('event', query.prefix), limit: KEPT_MAX},
+      read,
+      {live: true},
+    ),
+  view: (
+    {events, since, now},
+    {query},
+  ) => html`<${Panel} title="Recent events" get="/events" query=${{...query, search: '', since, wait: '20s'}}>
     <${Filters} kind="event"><${FilterField} id="types" label="Types" /><${FilterField} id="group" label="Raft group" size=${12} /><//>
     <${Table} rows=${matching(events, eventColumns(now, true), query.search)} none="No recent events." columns=${eventColumns(now, true)} /><//>`,
 };

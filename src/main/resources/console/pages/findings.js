@@ -15,7 +15,12 @@ const LISTS = [
   {codes: ['queue-full', 'queue-almost-full'], label: 'the fullest queues', to: ['queues'], query: {sort: '-Used'}},
   {codes: ['dead-letters'], label: 'queues by dead letters', to: ['queues'], query: {sort: '-Dead'}},
   {codes: ['queue-backlog-old'], label: 'the oldest backlogs', to: ['queues'], query: {sort: '-Oldest receivable'}},
-  {codes: ['message-group-stuck'], label: 'the longest blocked queues', to: ['queues'], query: {sort: '-Oldest blocked'}},
+  {
+    codes: ['message-group-stuck'],
+    label: 'the longest blocked queues',
+    to: ['queues'],
+    query: {sort: '-Oldest blocked'},
+  },
   {codes: ['message-group-dominant'], label: 'the longest backlogs', to: ['queues'], query: {sort: '-Ready'}},
   {codes: ['disk-low', 'disk-full'], label: 'the largest queues', to: ['queues'], query: {sort: '-Size'}},
   {codes: ['schedule-skipping'], label: 'the skipping schedules', to: ['schedules'], query: {search: 'last skipped'}},
@@ -23,7 +28,11 @@ const LISTS = [
   {codes: ['write-back-stalled'], label: 'the caches', to: ['caches']},
   {codes: ['limit-near', 'limit-reached', 'memory-full', 'heap-low'], label: 'the capacity', to: ['capacity']},
   {codes: ['group-saturated', 'node-lagging'], label: 'the load', to: ['load']},
-  {codes: ['lock-waiters', 'lock-held-long', 'deadlocks', 'deadlock-search-truncated'], label: 'the wait-for graph', to: ['waits']},
+  {
+    codes: ['lock-waiters', 'lock-held-long', 'deadlocks', 'deadlock-search-truncated'],
+    label: 'the wait-for graph',
+    to: ['waits'],
+  },
   {codes: ['key-expiring'], label: 'the keys', to: ['keys']},
 ];
 
@@ -41,16 +50,23 @@ function destinationOf({code, subject: {kind, name, group, schedule}}) {
   if (kind === 'queue' && code === 'dead-letters') {
     return {label: 'the dead letters', to: ['queues', name], query: {state: 'dead'}};
   }
-  return ['lock', 'queue', 'topic', 'cache'].includes(kind) ? {label: `the ${kind}`, to: [`${kind}s`, name]} : listOf(code);
+  return ['lock', 'queue', 'topic', 'cache'].includes(kind)
+    ? {label: `the ${kind}`, to: [`${kind}s`, name]}
+    : listOf(code);
 }
 
 /** A link, if the key may use its page. @param {Destination} [destination] */
-const linkTo = destination => destination && NAVIGATION[destination.to[0]]()
-  && html`<${Link} to=${destination.to} query=${destination.query}>Show ${destination.label}<//>`;
+const linkTo = destination =>
+  destination &&
+  NAVIGATION[destination.to[0]]() &&
+  html`<${Link} to=${destination.to} query=${destination.query}>Show ${destination.label}<//>`;
 
 /** Does what the command does: a group that is stuck may be waiting for its whole queue. @param {Finding} finding */
-const resumeButton = ({command = [], subject: {name, group}}) => command[0] === 'queue' && command[1] === 'resume' && hasRole('operator', 'queue', name)
-  && html`<${Action} action=${resume(name, command[2] === `--group=${group}` ? group : undefined)} />`;
+const resumeButton = ({command = [], subject: {name, group}}) =>
+  command[0] === 'queue' &&
+  command[1] === 'resume' &&
+  hasRole('operator', 'queue', name) &&
+  html`<${Action} action=${resume(name, command[2] === `--group=${group}` ? group : undefined)} />`;
 
 /** @param {Finding} finding */
 function Item(finding) {
@@ -66,7 +82,8 @@ function Item(finding) {
 }
 
 /** @param {string} code @param {number} count */
-const Omitted = (code, count) => html`<li class="omitted"><p>${muted(`${counted(count, 'more finding')}: ${words(code)}.`)} ${linkTo(listOf(code))}</p></li>`;
+const Omitted = (code, count) =>
+  html`<li class="omitted"><p>${muted(`${counted(count, 'more finding')}: ${words(code)}.`)} ${linkTo(listOf(code))}</p></li>`;
 
 export function Findings() {
   const report = lastReport();
@@ -78,7 +95,9 @@ export function Findings() {
   const omitted = new Map(Object.entries(report.omitted));
   const codes = [...new Set([...findings.map(({code}) => code), ...omitted.keys()])];
   const isWell = isCurrent && status === 'ok' && html`<${Mark} kind="good">Nothing needs attention.<//>`;
-  return codes.length + missing.length === 0 ? isWell && html`<p>${isWell}</p>` : html`<${Panel} title="Findings" get=${DIAGNOSIS} side=${isWell}>
+  return codes.length + missing.length === 0
+    ? isWell && html`<p>${isWell}</p>`
+    : html`<${Panel} title="Findings" get=${DIAGNOSIS} side=${isWell}>
     ${missing.length > 0 && html`<${Warning}>The findings of ${missing.join(', ')} are missing.<//>`}
     <ul class="findings">${codes.map(code => [findings.filter(one => one.code === code).map(Item), omitted.has(code) && Omitted(code, omitted.get(code) ?? 0)])}</ul><//>`;
 }

@@ -12,7 +12,9 @@ const LETTERS_MAX = 24;
 /** Cuts a name in the middle: pods and resources differ at their ends. */
 export function short(text) {
   const letters = [...text];
-  return letters.length > LETTERS_MAX ? [...letters.slice(0, LETTERS_MAX / 2 - 1), '…', ...letters.slice(-LETTERS_MAX / 2)].join('') : text;
+  return letters.length > LETTERS_MAX
+    ? [...letters.slice(0, LETTERS_MAX / 2 - 1), '…', ...letters.slice(-LETTERS_MAX / 2)].join('')
+    : text;
 }
 
 // An owner is a session and a name in it.
@@ -45,7 +47,9 @@ function direct(links) {
   const name = (from, end, lock) => JSON.stringify([from, end, lock]);
   const known = new Set(links.map(link => name(waiter(link), blocker(link), link.lock)));
   const own = Map.groupBy(links, waiter);
-  return links.filter(link => !own.get(waiter(link))?.some(other => known.has(name(blocker(other), blocker(link), link.lock))));
+  return links.filter(
+    link => !own.get(waiter(link))?.some(other => known.has(name(blocker(other), blocker(link), link.lock))),
+  );
 }
 
 /** `chosen`: the tickets of a chain. */
@@ -65,7 +69,10 @@ export function Graph({links: all, chosen}) {
       const heights = links.filter(link => waiter(link) === owner).map(link => places.get(blocker(link))?.y ?? 0);
       return heights.reduce((sum, y) => sum + y, 0) / Math.max(1, heights.length);
     };
-    const column = [...found].filter(([, own]) => own === level).map(([owner]) => owner).sort((one, other) => meanY(one) - meanY(other));
+    const column = [...found]
+      .filter(([, own]) => own === level)
+      .map(([owner]) => owner)
+      .sort((one, other) => meanY(one) - meanY(other));
     column.forEach((owner, row) => places.set(owner, {x: (last - level) * ACROSS + 1, y: row * DOWN + 1}));
     rows = Math.max(rows, column.length);
   }
@@ -90,7 +97,8 @@ export function Graph({links: all, chosen}) {
         const wait = waits.get(owner);
         const box = html`<rect x=${x} y=${y} width=${WIDTH} height=${HEIGHT} rx="4" />
           <text x=${x + WIDTH / 2} y=${y + HEIGHT / 2 + 4} text-anchor="middle">${short(name)}<title>${name}</title></text>`;
-        return wait ? html`<a key=${owner} href=${to(['waits', wait.ticket])}>${box}</a>`
+        return wait
+          ? html`<a key=${owner} href=${to(['waits', wait.ticket])}>${box}</a>`
           : html`<g class="root" key=${owner}>${box}</g>`;
       })}
     </svg>

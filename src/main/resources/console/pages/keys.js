@@ -13,12 +13,28 @@ let created = '';
 /** @type {Question} */
 const create = {
   title: 'Create key',
-  fields: [{id: 'principal', label: 'Principal', required: true}, {id: 'role', label: 'Role', options: ['reader', 'writer', 'operator', 'admin', 'metrics'],
-    hint: 'A metrics key can only scrape metrics, and takes no rules.'},
-    {id: 'rules', label: 'Rules', hint: 'Space-separated rules, such as "lock:billing. queue:billing.". Leave empty for unrestricted access.'}, {id: 'ttl', label: 'Valid for', hint: 'A duration, such as 90d. Leave empty for a key that never expires.'}],
+  fields: [
+    {id: 'principal', label: 'Principal', required: true},
+    {
+      id: 'role',
+      label: 'Role',
+      options: ['reader', 'writer', 'operator', 'admin', 'metrics'],
+      hint: 'A metrics key can only scrape metrics, and takes no rules.',
+    },
+    {
+      id: 'rules',
+      label: 'Rules',
+      hint: 'Space-separated rules, such as "lock:billing. queue:billing.". Leave empty for unrestricted access.',
+    },
+    {id: 'ttl', label: 'Valid for', hint: 'A duration, such as 90d. Leave empty for a key that never expires.'},
+  ],
   verb: 'Create',
   run: async ({principal, role, rules, ttl}) => {
-    created = (await call('POST', '/keys', {body: {principal, role, ...rules.trim() && {rules: rules.trim().split(/\s+/)}, ...ttl && {ttl}}})).token;
+    created = (
+      await call('POST', '/keys', {
+        body: {principal, role, ...(rules.trim() && {rules: rules.trim().split(/\s+/)}), ...(ttl && {ttl})},
+      })
+    ).token;
   },
 };
 
@@ -35,15 +51,29 @@ const revoke = ({key, principal}) => ({
   },
 });
 
-export const keys = [listing({
-  kind: 'key',
-  none: () => app.me?.authenticationRequired ? 'No keys.'
-    : 'Authentication is off, so all clients have full access. To enable it, set holdfast.security.authentication=required.',
-  toolbar: () => html`<${Action} action=${create} primary>Create key<//>`,
-  above: () => created && html`<section><p>Copy the key now; it will not be shown again: <code class="command">${created}</code>
-    <button onClick=${() => { created = ''; redraw(); }}>Done</button></p></section>`,
-  columns: [
-    text('Principal', 'principal'), text('Key', one => html`<code>${one.key}</code>`), text('Role', 'role'),
-    text('Rules', one => one.rules.join(' ') || muted('unrestricted')), age('Age', 'ageMillis'), left('Expires in', 'remainingMillis'), text('', one => html`<${Action} action=${revoke(one)} />`),
-  ],
-})];
+export const keys = [
+  listing({
+    kind: 'key',
+    none: () =>
+      app.me?.authenticationRequired
+        ? 'No keys.'
+        : 'Authentication is off, so all clients have full access. To enable it, set holdfast.security.authentication=required.',
+    toolbar: () => html`<${Action} action=${create} primary>Create key<//>`,
+    above: () =>
+      created &&
+      html`<section><p>Copy the key now; it will not be shown again: <code class="command">${created}</code>
+    <button onClick=${() => {
+      created = '';
+      redraw();
+    }}>Done</button></p></section>`,
+    columns: [
+      text('Principal', 'principal'),
+      text('Key', one => html`<code>${one.key}</code>`),
+      text('Role', 'role'),
+      text('Rules', one => one.rules.join(' ') || muted('unrestricted')),
+      age('Age', 'ageMillis'),
+      left('Expires in', 'remainingMillis'),
+      text('', one => html`<${Action} action=${revoke(one)} />`),
+    ],
+  }),
+];

@@ -18,9 +18,13 @@ export const Mode = ({mode}) => mode && html`<span class="figure">${MODES[mode] 
 const requestRelease = lock => ({
   title: 'Request lock release',
   text: `The holders of ${lock} see your request, and release the lock when they can.`,
-  fields: [{id: 'reason', label: 'Reason', required: true}, {id: 'grace', label: 'Grace period', value: '1m', required: true}],
+  fields: [
+    {id: 'reason', label: 'Reason', required: true},
+    {id: 'grace', label: 'Grace period', value: '1m', required: true},
+  ],
   verb: 'Send request',
-  run: async body => `Release requested from ${counted((await call('POST', path`/locks/${lock}/revoke-request`, {body})).holders, 'holder')} of ${lock}.`,
+  run: async body =>
+    `Release requested from ${counted((await call('POST', path`/locks/${lock}/revoke-request`, {body})).holders, 'holder')} of ${lock}.`,
 });
 
 /** Affects only the holders at the time the dialog was opened. @returns {Question} */
@@ -32,7 +36,9 @@ const forceRelease = (lock, token) => ({
   verb: 'Release now',
   danger: true,
   run: async ({reason}) => {
-    const {holders} = await call('POST', path`/locks/${lock}/force-release`, {body: {reason, token, by: app.me?.principal ?? 'console'}});
+    const {holders} = await call('POST', path`/locks/${lock}/force-release`, {
+      body: {reason, token, by: app.me?.principal ?? 'console'},
+    });
     return `${lock} was force-released from ${counted(holders, 'holder')}.`;
   },
 });
@@ -52,8 +58,14 @@ const list = listing({
   columns: [
     names('Lock', 'locks', 'lock'),
     text('Mode', Mode),
-    text('Owner', ({holders: [one, ...more]}) => one ? html`${one.owner} <${Session} of=${one.session} /> ${more.length > 0 && muted(`and ${more.length} more`)}`
-      : muted('in lock-delay'), ({holders}) => holders.map(one => `${one.owner} ${one.session}`).join(' ')),
+    text(
+      'Owner',
+      ({holders: [one, ...more]}) =>
+        one
+          ? html`${one.owner} <${Session} of=${one.session} /> ${more.length > 0 && muted(`and ${more.length} more`)}`
+          : muted('in lock-delay'),
+      ({holders}) => holders.map(one => `${one.owner} ${one.session}`).join(' '),
+    ),
     age('Held for', ({holders: [one]}) => one?.heldMillis),
     left('Lease left', ({holders: [one]}) => one?.leaseRemainingMillis),
     count('Waiting', 'waiterCount'),
@@ -96,28 +108,54 @@ const one = {
   load: async ({names: [name], query: {token}}, read) => {
     const lock = await read(path`/locks/${name}`);
     const isOwn = event => event.name === name && /^(lock\.|deadlock)/.test(event.type);
-    const {events, now} = hasRole('reader', 'event', name) ? await follow('/events', {prefix: name, limit: 500}, read, {isOwn}) : {events: [], now: undefined};
+    const {events, now} = hasRole('reader', 'event', name)
+      ? await follow('/events', {prefix: name, limit: 500}, read, {isOwn})
+      : {events: [], now: undefined};
     const asked = /^\d+$/.test(token ?? '') ? token : '';
-    const fence = asked && {...await read(path`/locks/${name}/fence`, {token: asked}), asked};
-    const forced = fence && !fence.valid && hasRole('operator', 'lock') ? (await read('/force-releases')).forcedReleases : [];
+    const fence = asked && {...(await read(path`/locks/${name}/fence`, {token: asked})), asked};
+    const forced =
+      fence && !fence.valid && hasRole('operator', 'lock') ? (await read('/force-releases')).forcedReleases : [];
     return {lock, events, now, fence, forced: forced.filter(one => one.lock === lock.lock)};
   },
 
   view: ({lock, events, now, fence, forced}) => {
     const {lock: name, state, holders, waiterCount, waiters = []} = lock;
     return html`
-    <p class="lead">${state === 'HELD' ? `${holders.map(one => one.owner).join(', ')} ${holders.length === 1 ? 'holds' : 'share'} this lock; ${waiterCount || 'none'} waiting.`
-    : state === 'DELAYED' ? html`This lock is not held. Its lock-delay ends in <${Countdown} of=${lock.delayRemainingMillis} />.` : 'This lock is free.'}</p>
+    <p class="lead">${
+      state === 'HELD'
+        ? `${holders.map(one => one.owner).join(', ')} ${holders.length === 1 ? 'holds' : 'share'} this lock; ${waiterCount || 'none'} waiting.`
+        : state === 'DELAYED'
+          ? html`This lock is not held. Its lock-delay ends in <${Countdown} of=${lock.delayRemainingMillis} />.`
+          : 'This lock is free.'
+    }</p>
     <${List} title="Holders" get=${path`/locks/${name}`} side=${state === 'HELD' && html`<${HoldActions} lock=${name} token=${lock.token} />`} rows=${holders} id=${one => one.session + one.owner} none="None." columns=${[
-  text('Owner', 'owner'), session, text('Mode', Mode), text('Token', one => html`<code>${one.token}</code>`),
-  age('Held for', 'heldMillis'), left('Lease left', 'leaseRemainingMillis'),
-  text('Comment', one => html`${one.comment} ${one.revoke && html`<${Mark} kind="warn">release requested: ${one.revoke.reason}<//>`}`)]} />
+      text('Owner', 'owner'),
+      session,
+      text('Mode', Mode),
+      text('Token', one => html`<code>${one.token}</code>`),
+      age('Held for', 'heldMillis'),
+      left('Lease left', 'leaseRemainingMillis'),
+      text(
+        'Comment',
+        one =>
+          html`${one.comment} ${one.revoke && html`<${Mark} kind="warn">release requested: ${one.revoke.reason}<//>`}`,
+      ),
+    ]} />
     <${List} title="Queue" get=${path`/locks/${name}`} rows=${waiters} id=${one => one.ticket} none="No waiters." columns=${[
-  text('Owner', 'owner'), count('Position', 'position'), session, text('Mode', Mode), age('Waiting for', 'waitingMillis'),
-  left('Times out in', 'remainingMillis'), text('Comment', 'comment'),
-  text('', one => hasRole('reader', 'lock') && html`<${Link} to=${['waits', one.ticket]}>Why?<//>`)]} />
+      text('Owner', 'owner'),
+      count('Position', 'position'),
+      session,
+      text('Mode', Mode),
+      age('Waiting for', 'waitingMillis'),
+      left('Times out in', 'remainingMillis'),
+      text('Comment', 'comment'),
+      text('', one => hasRole('reader', 'lock') && html`<${Link} to=${['waits', one.ticket]}>Why?<//>`),
+    ]} />
     <${Panel} title="Is a token still valid?" get=${path`/locks/${name}/fence`} query=${{token: fence?.asked || lock.token || '17'}}>
-      <form class="filters" onSubmit=${event => { event.preventDefault(); filter({token: event.target.token.value.trim()}); }}>
+      <form class="filters" onSubmit=${event => {
+        event.preventDefault();
+        filter({token: event.target.token.value.trim()});
+      }}>
         <label>Fencing token from a log line <input name="token" inputmode="numeric" pattern="[0-9]+" size="12" required autocomplete="off"
           defaultValue=${app.place.query.token || ''} /></label><button>Check</button></form>
       <div aria-live="polite">${fence && html`<${Verdict} fence=${fence} events=${events} now=${now} forced=${forced} />`}</div><//>

@@ -9,7 +9,8 @@ import {Payload, sourceOf} from './bodies.js';
 import {awaited, messageActions} from './messages.js';
 
 /** @param {string} title @param {string} [content] */
-const textPanel = (title, content) => content && html`<${Panel} title=${title}><pre class="value" tabindex="0">${content}</pre><//>`;
+const textPanel = (title, content) =>
+  content && html`<${Panel} title=${title}><pre class="value" tabindex="0">${content}</pre><//>`;
 
 /** @type {Page} */
 export const messagePage = {
@@ -24,8 +25,10 @@ export const messagePage = {
     return {...message, body: message.bodyEncoding === 'json' ? sourceOf(text, 'body') : message.body};
   },
 
-  toolbar: (message, {names: [queue]}) => messageActions(path`/queues/${queue}`, message, hasRole('operator', 'queue', queue))
-    .map(action => html`<${Action} action=${action.danger ? {...action, next: () => ['queues', queue]} : action} />`),
+  toolbar: (message, {names: [queue]}) =>
+    messageActions(path`/queues/${queue}`, message, hasRole('operator', 'queue', queue)).map(
+      action => html`<${Action} action=${action.danger ? {...action, next: () => ['queues', queue]} : action} />`,
+    ),
 
   view: (message, {names: [queue, id]}) => html`
     <p class="lead"><${Mark} kind=${message.state === 'dead' ? 'warn' : 'good'}>${words(message.state)}<//>
@@ -34,7 +37,13 @@ export const messagePage = {
     ${message.reason !== 'failures' && textPanel('Reason', message.reason)}
     <${Payload} body=${message.body} encoding=${message.bodyEncoding} contentType=${message.contentType} attributes=${message.attributes} />
     <${Panel} title="Details" get=${path`/queues/${queue}/messages/${id}`}>
-      <${Facts} of=${[['Sent', html`<${Ago} of=${message.ageMillis} />`], ['Group', message.group && html`<span class="exact">${message.group}</span>`],
-    ['Priority', message.priority || undefined], ['Consumer', message.consumer], ['Waits for', awaited(message)], ['Size', bytes(message.bytes)],
-    ['Expires in', message.ttlRemainingMillis > 0 && html`<${Countdown} of=${message.ttlRemainingMillis} />`]]} /><//>`,
+      <${Facts} of=${[
+        ['Sent', html`<${Ago} of=${message.ageMillis} />`],
+        ['Group', message.group && html`<span class="exact">${message.group}</span>`],
+        ['Priority', message.priority || undefined],
+        ['Consumer', message.consumer],
+        ['Waits for', awaited(message)],
+        ['Size', bytes(message.bytes)],
+        ['Expires in', message.ttlRemainingMillis > 0 && html`<${Countdown} of=${message.ttlRemainingMillis} />`],
+      ]} /><//>`,
 };

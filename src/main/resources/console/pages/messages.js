@@ -11,9 +11,9 @@ import {Body, checkSyntax, envelope, readBodies} from './bodies.js';
 export const MESSAGE_STATES = ['ready', 'in-flight', 'delayed', 'dead'];
 
 const WAIT_REASONS = {
-  'paused': 'receiving to be resumed',
+  paused: 'receiving to be resumed',
   'in-flight-limit': "a free place under the queue's in-flight limit",
-  'rate': "the queue's rate limit",
+  rate: "the queue's rate limit",
   'group-order': 'an earlier message of the group',
   'group-delay': 'a delayed message of the group',
   'group-concurrency': "a free place under the group's in-flight limit",
@@ -23,8 +23,10 @@ const WAIT_REASONS = {
 };
 
 /** What a ready message, a group or a queue waits for. @param {{waitReason?: string, waitMillis?: number}} waiting */
-export const waitsFor = ({waitReason, waitMillis = 0}) => !waitReason ? 'a consumer'
-  : html`${WAIT_REASONS[waitReason] ?? words(waitReason)}${waitMillis > 0 && html` (<${Countdown} of=${waitMillis} />)`}`;
+export const waitsFor = ({waitReason, waitMillis = 0}) =>
+  !waitReason
+    ? 'a consumer'
+    : html`${WAIT_REASONS[waitReason] ?? words(waitReason)}${waitMillis > 0 && html` (<${Countdown} of=${waitMillis} />)`}`;
 
 const PAGE_ROWS = 10;
 const REQUESTS_MAX = 10;
@@ -73,7 +75,13 @@ export const MESSAGE_FIELDS = [
   {id: 'contentType', label: 'Content type', value: 'application/json', required: true, narrow: true},
   {id: 'group', label: 'Message group', narrow: true},
   {id: 'deduplicationId', label: 'Deduplication id', narrow: true},
-  {id: 'priority', label: 'Priority', options: ['', ...'0123456789'], hint: '9 is first. Not with an ordered group.', narrow: true},
+  {
+    id: 'priority',
+    label: 'Priority',
+    options: ['', ...'0123456789'],
+    hint: '9 is first. Not with an ordered group.',
+    narrow: true,
+  },
   {id: 'delay', label: 'Delay', hint: 'Such as 30s.', narrow: true},
   {id: 'ttl', label: 'Time to live', hint: 'Such as 1h.', narrow: true},
   {id: 'attributes', label: 'Attributes', lines: 2, hint: 'One name=value per line.'},
@@ -82,11 +90,17 @@ export const MESSAGE_FIELDS = [
 /** @param {Record<string, string>} values of MESSAGE_FIELDS */
 export function parseMessage({body, attributes, priority, ...options}) {
   checkSyntax(body, options.contentType);
-  return {text: body, attributes: parseAttributes(attributes), ...priority && {priority: Number(priority)}, ...filled(options)};
+  return {
+    text: body,
+    attributes: parseAttributes(attributes),
+    ...(priority && {priority: Number(priority)}),
+    ...filled(options),
+  };
 }
 
 /** @param {string} of the path of a queue or topic @param {Record<string, string>} values */
-const post = async (of, values) => accepted((await call('POST', `${of}/messages/batch`, {body: {messages: [parseMessage(values)]}})).messages[0]);
+const post = async (of, values) =>
+  accepted((await call('POST', `${of}/messages/batch`, {body: {messages: [parseMessage(values)]}})).messages[0]);
 
 /** @param {string} queue @returns {Question} */
 export const sendMessage = queue => ({
@@ -106,7 +120,8 @@ export const publishMessage = topic => ({
   verb: 'Publish',
   run: async values => {
     const {queues, duplicates, skipped} = await post(path`/topics/${topic}`, values);
-    return queues + duplicates + skipped === 0 ? 'No subscription matches this subject, so the message was discarded.'
+    return queues + duplicates + skipped === 0
+      ? 'No subscription matches this subject, so the message was discarded.'
       : `Published to ${counted(queues, 'queue')}; ${counted(duplicates, 'duplicate')}, ${skipped} skipped.`;
   },
 });
@@ -147,8 +162,12 @@ export const deliverNow = (of, id) => ({
 });
 
 /** What a message in any state waits for. @param {any} message */
-export const awaited = message => message.state === 'ready' || message.waitReason ? waitsFor(message) : message.state !== 'dead' && message.remainingMillis >= 0
-  && html`${message.state === 'delayed' ? 'its due time, in' : 'an acknowledgement, for'} <${Countdown} of=${message.remainingMillis} /> <${Clock} of=${-message.remainingMillis} />`;
+export const awaited = message =>
+  message.state === 'ready' || message.waitReason
+    ? waitsFor(message)
+    : message.state !== 'dead' &&
+      message.remainingMillis >= 0 &&
+      html`${message.state === 'delayed' ? 'its due time, in' : 'an acknowledgement, for'} <${Countdown} of=${message.remainingMillis} /> <${Clock} of=${-message.remainingMillis} />`;
 
 /** @param {{of: string, message: any}} props */
 function Content({of, message}) {
@@ -159,19 +178,38 @@ function Content({of, message}) {
 
 /** The actions that the state of a message allows. @param {string} of @param {any} message @param {boolean} operates @returns {Question[]} */
 export const messageActions = (of, {id, state, waitReason}, operates) => [
-  ...state === 'dead' && operates ? [retryMessages(of, [id])] : [],
-  ...state === 'delayed' && !waitReason ? [deliverNow(of, id)] : [],
-  ...state === 'in-flight' ? [] : [deleteMessage(of, id)]];
+  ...(state === 'dead' && operates ? [retryMessages(of, [id])] : []),
+  ...(state === 'delayed' && !waitReason ? [deliverNow(of, id)] : []),
+  ...(state === 'in-flight' ? [] : [deleteMessage(of, id)]),
+];
 
 /** @param {{queue: string, of: string, page: {messages: any[], cursor?: string}, query: Query, operates: boolean}} props */
-export const Messages = ({queue, of, page, query: {state, group, cursor}, operates}) => html`<${Panel} title="Browse messages" get=${`${of}/messages`} query=${{state, group, cursor, bodies: true}}>
+export const Messages = ({
+  queue,
+  of,
+  page,
+  query: {state, group, cursor},
+  operates,
+}) => html`<${Panel} title="Browse messages" get=${`${of}/messages`} query=${{state, group, cursor, bodies: true}}>
   <div class="filters"><label>State <select value=${state || ''} onChange=${event => filter({state: event.target.value})}>
     <option value="">any</option>${MESSAGE_STATES.map(one => html`<option value=${one}>${words(one)}</option>`)}</select></label>
     <${FilterField} id="group" label="Message group" /></div>
   <${Table} fixed rows=${page.messages} none=${page.cursor ? 'No match so far. The next page continues the search.' : 'No messages.'} columns=${[
-  text('Id', one => html`<${Link} to=${['queues', queue, one.id]}><code class="figure">${one.id}</code><//>`), text('State', one => html`<span class="figure">${words(one.state)}</span>`), age('Age', 'ageMillis'),
-  count('Attempts', 'attempts'), count('Priority', one => one.priority || undefined), text('Group', 'group'), text('Consumer', 'consumer'),
-  text('Waits for', awaited),
-  text('Reason', one => excerpt([one.reason, one.failure].filter(Boolean).join(': '), REASON_LENGTH)), text('Body', one => html`<${Content} of=${of} message=${one} />`),
-  text('', one => one.state !== 'in-flight' && html`<span class="acts">${messageActions(of, one, operates).map(action => html`<${Action} action=${action} />`)}</span>`)]} />
+    text('Id', one => html`<${Link} to=${['queues', queue, one.id]}><code class="figure">${one.id}</code><//>`),
+    text('State', one => html`<span class="figure">${words(one.state)}</span>`),
+    age('Age', 'ageMillis'),
+    count('Attempts', 'attempts'),
+    count('Priority', one => one.priority || undefined),
+    text('Group', 'group'),
+    text('Consumer', 'consumer'),
+    text('Waits for', awaited),
+    text('Reason', one => excerpt([one.reason, one.failure].filter(Boolean).join(': '), REASON_LENGTH)),
+    text('Body', one => html`<${Content} of=${of} message=${one} />`),
+    text(
+      '',
+      one =>
+        one.state !== 'in-flight' &&
+        html`<span class="acts">${messageActions(of, one, operates).map(action => html`<${Action} action=${action} />`)}</span>`,
+    ),
+  ]} />
   <${Pages} cursor=${page.cursor} /><//>`;

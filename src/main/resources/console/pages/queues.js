@@ -19,14 +19,19 @@ let previous = new Map();
 /** Adds each queue's rates since the previous read. @param {any[]} rows */
 function withRates(rows) {
   const at = performance.now();
-  previous = new Map(rows.map(({queue, stats: {counts}}) => {
-    const last = previous.get(queue);
-    if (!last || at - last.at > RATE_MILLIS_MAX) {
-      return [queue, {at, counts}];
-    }
-    const perSecond = field => Math.max(0, counts[field] - last.counts[field]) * 1000 / (at - last.at);
-    return [queue, at - last.at < RATE_MILLIS_MIN ? last : {at, counts, sent: perSecond('sent'), acked: perSecond('acked')}];
-  }));
+  previous = new Map(
+    rows.map(({queue, stats: {counts}}) => {
+      const last = previous.get(queue);
+      if (!last || at - last.at > RATE_MILLIS_MAX) {
+        return [queue, {at, counts}];
+      }
+      const perSecond = field => (Math.max(0, counts[field] - last.counts[field]) * 1000) / (at - last.at);
+      return [
+        queue,
+        at - last.at < RATE_MILLIS_MIN ? last : {at, counts, sent: perSecond('sent'), acked: perSecond('acked')},
+      ];
+    }),
+  );
   return rows.map(row => ({...row, rates: previous.get(row.queue)}));
 }
 
@@ -36,22 +41,40 @@ export function State({queue, stats}) {
     (stats.unavailable ?? stats.unavailableGroups).length > 0 && 'shards unavailable',
     stats.full && 'full',
     stats.fullGroups > 0 && counted(stats.fullGroups, 'full group'),
-    stats.skippingSchedules > 0 && `${counted(stats.skippingSchedules, 'schedule')} skipping`].filter(Boolean);
-  const facts = [...warnings, paused(stats) && `${paused(stats)} paused`, stats.pausedGroups > 0 && counted(stats.pausedGroups, 'paused group')].filter(Boolean).join(', ');
-  return marked(html`<${Mark} kind=${warnings.length > 0 ? 'warn' : facts ? 'off' : 'good'}>${facts || 'open'}<//>`,
-    {kind: 'queue', name: queue}, ['queue-full', 'message-group-full', 'schedule-skipping', 'queue-paused']);
+    stats.skippingSchedules > 0 && `${counted(stats.skippingSchedules, 'schedule')} skipping`,
+  ].filter(Boolean);
+  const facts = [
+    ...warnings,
+    paused(stats) && `${paused(stats)} paused`,
+    stats.pausedGroups > 0 && counted(stats.pausedGroups, 'paused group'),
+  ]
+    .filter(Boolean)
+    .join(', ');
+  return marked(
+    html`<${Mark} kind=${warnings.length > 0 ? 'warn' : facts ? 'off' : 'good'}>${facts || 'open'}<//>`,
+    {kind: 'queue', name: queue},
+    ['queue-full', 'message-group-full', 'schedule-skipping', 'queue-paused'],
+  );
 }
 
 /** Is shown even if no queue on this page has an age, so that all queues can be sorted by it. */
-const oldest = numeric(millis => millis > 0 ? html`<${Age} of=${millis} />` : muted('–'));
+const oldest = numeric(millis => (millis > 0 ? html`<${Age} of=${millis} />` : muted('–')));
 
 const list = listing({
   kind: 'queue',
   diagnosed: true,
   query: {stats: true},
   sortKeys: {
-    'Queue': 'name', 'Topic': 'topic', 'Ready': 'ready', 'In flight': 'inFlight', 'Delayed': 'delayed', 'Dead': 'dead',
-    'Oldest receivable': 'oldestReadyMillis', 'Oldest blocked': 'oldestBlockedMillis', 'Size': 'bytes', 'Used': 'usedPercent',
+    Queue: 'name',
+    Topic: 'topic',
+    Ready: 'ready',
+    'In flight': 'inFlight',
+    Delayed: 'delayed',
+    Dead: 'dead',
+    'Oldest receivable': 'oldestReadyMillis',
+    'Oldest blocked': 'oldestBlockedMillis',
+    Size: 'bytes',
+    Used: 'usedPercent',
   },
   complete: async (rows, read) => withRates(await withFullStats('queue', rows, read)),
   toolbar: () => createButton('queue'),
@@ -59,7 +82,12 @@ const list = listing({
     names('Queue', 'queues', 'queue'),
     text('Topic', one => one.topic && html`<${Link} to=${['topics', one.topic]} />`),
     text('State', State),
-    text('Schedules', one => one.stats.schedules > 0 && html`<${Link} to=${['schedules']} query=${{prefix: one.queue}}>${one.stats.schedules}<//>`),
+    text(
+      'Schedules',
+      one =>
+        one.stats.schedules > 0 &&
+        html`<${Link} to=${['schedules']} query=${{prefix: one.queue}}>${one.stats.schedules}<//>`,
+    ),
     count('Ready', one => one.stats.ready),
     count('In flight', one => one.stats.inFlight),
     count('Delayed', one => one.stats.delayed),
@@ -69,7 +97,7 @@ const list = listing({
     {...rate('Sent/s', one => one.rates.sent), has: () => true},
     {...rate('Acked/s', one => one.rates.acked), has: () => true},
     size('Size', one => one.stats.bytes),
-    numeric(value => value > 0 ? `${value} %` : muted('0 %'))('Used', one => one.stats.usedPercent),
+    numeric(value => (value > 0 ? `${value} %` : muted('0 %')))('Used', one => one.stats.usedPercent),
   ],
 });
 

@@ -61,14 +61,22 @@ const list = listing({
   kind: 'topic',
   diagnosed: true,
   none: 'No topics. To subscribe to one, create a queue with that topic.',
-  columns: [names('Topic', 'topics', 'topic'), count('Subscriptions', 'subscriptions'), count('Temporary', 'temporary'),
-    text('Findings', one => marked('', {kind: 'topic', name: one.topic}))],
+  columns: [
+    names('Topic', 'topics', 'topic'),
+    count('Subscriptions', 'subscriptions'),
+    count('Temporary', 'temporary'),
+    text('Findings', one => marked('', {kind: 'topic', name: one.topic})),
+  ],
 });
 
 /** @param {any} subscription */
-const Warnings = ({queue, topic, whenFull, stats, warnings = []}) => [
-  ...stats.full || stats.sendingPaused ? [` is ${stats.full ? 'full' : 'paused'}, so ${whileFull({topic, whenFull})}.`] : [], ...warnings.map(sentence => `: ${sentence}`),
-].map(rest => html`<${Warning}><${Link} to=${['queues', queue]} />${rest}<//>`);
+const Warnings = ({queue, topic, whenFull, stats, warnings = []}) =>
+  [
+    ...(stats.full || stats.sendingPaused
+      ? [` is ${stats.full ? 'full' : 'paused'}, so ${whileFull({topic, whenFull})}.`]
+      : []),
+    ...warnings.map(sentence => `: ${sentence}`),
+  ].map(rest => html`<${Warning}><${Link} to=${['queues', queue]} />${rest}<//>`);
 
 /** @type {Page} */
 const topicPage = {
@@ -87,12 +95,23 @@ const topicPage = {
   view: ({topic, queues, note}) => html`
     <p class="lead">${counted(queues.length, 'subscription')}. ${note}</p>
     ${queues.map(Warnings)}
-    ${queues.length > 0 && html`<${Panel} title=${queues.length > DRAWN_MAX ? `Routing to the first ${DRAWN_MAX}` : 'Routing'}>
-      <${Diagram} topic=${topic} queues=${queues.slice(0, DRAWN_MAX)} /><//>`}
+    ${
+      queues.length > 0 &&
+      html`<${Panel} title=${queues.length > DRAWN_MAX ? `Routing to the first ${DRAWN_MAX}` : 'Routing'}>
+      <${Diagram} topic=${topic} queues=${queues.slice(0, DRAWN_MAX)} /><//>`
+    }
     <${List} title="Subscriptions" get="/queues" query=${{topic, stats: true}} rows=${queues} id=${one => one.queue} none="No subscriptions." columns=${[
-  names('Queue', 'queues', 'queue'), text('Patterns', one => html`<code>${patterns(one.match)}</code>`), text('State', State), text('When full', 'whenFull'),
-  text('Session', one => one.session && html`<${Session} of=${one.session} />`), count('Ready', one => one.stats.ready), count('In flight', one => one.stats.inFlight),
-  count('Dead', one => one.stats.dead), count('Missed', one => one.stats.counts.skipped), age('Oldest receivable', one => one.stats.oldestReadyMillis || undefined)]} />`,
+      names('Queue', 'queues', 'queue'),
+      text('Patterns', one => html`<code>${patterns(one.match)}</code>`),
+      text('State', State),
+      text('When full', 'whenFull'),
+      text('Session', one => one.session && html`<${Session} of=${one.session} />`),
+      count('Ready', one => one.stats.ready),
+      count('In flight', one => one.stats.inFlight),
+      count('Dead', one => one.stats.dead),
+      count('Missed', one => one.stats.counts.skipped),
+      age('Oldest receivable', one => one.stats.oldestReadyMillis || undefined),
+    ]} />`,
 };
 
 export const topics = [list, topicPage];

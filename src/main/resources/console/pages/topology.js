@@ -11,7 +11,8 @@ import {age, count, List, numeric, size, text} from '../parts/table.js';
 const STATES = {ALIVE: ['good', 'up'], SUSPECT: ['warn', 'suspect'], FAILED: ['bad', 'down']};
 
 /** @param {any} member @returns {string[]} the kind of mark, and a word */
-const health = ({standing, state}) => standing === 'REMOVED' ? ['off', 'removed'] : STATES[state] ?? ['off', words(state)];
+const health = ({standing, state}) =>
+  standing === 'REMOVED' ? ['off', 'removed'] : (STATES[state] ?? ['off', words(state)]);
 
 /** The Raft role of a voter that is down is not known. @param {any} member */
 const roleOf = ({standing, state, role}) => words(standing === 'VOTER' && state !== 'FAILED' ? role : standing);
@@ -19,8 +20,8 @@ const roleOf = ({standing, state, role}) => words(standing === 'VOTER' && state 
 const VERDICTS = {MATCHING: 'good', DISPUTED: 'warn', DIVERGED: 'bad', CONFLICTING: 'bad'};
 
 /** Each replica's verdict from the comparison with the others. */
-const Replicas = ({nodes, replicas = nodes.map(node => ({node, verdict: 'UNVERIFIED'}))}) => replicas.map(({node, verdict}) =>
-  html`<${Mark} kind=${VERDICTS[verdict] ?? 'off'}>${node} ${words(verdict)}<//> `);
+const Replicas = ({nodes, replicas = nodes.map(node => ({node, verdict: 'UNVERIFIED'}))}) =>
+  replicas.map(({node, verdict}) => html`<${Mark} kind=${VERDICTS[verdict] ?? 'off'}>${node} ${words(verdict)}<//> `);
 
 /** Entries that are committed and not applied there yet. */
 function lag({figures}) {
@@ -33,7 +34,9 @@ export const membersOf = cluster => cluster.nodes.filter(({standing}) => standin
 
 /** How many more members a group may lose; negative if it has no majority. @param {any} cluster @param {any} group */
 const margin = (cluster, group) =>
-  membersOf(cluster).filter(one => one.state === 'ALIVE' && group.nodes.includes(one.node)).length - Math.floor(group.nodes.length / 2) - 1;
+  membersOf(cluster).filter(one => one.state === 'ALIVE' && group.nodes.includes(one.node)).length -
+  Math.floor(group.nodes.length / 2) -
+  1;
 
 /** The version of a node, above its commit and feature level. @param {any} figures */
 const build = ({version, commit, featureLevel}) =>
@@ -42,28 +45,59 @@ const build = ({version, commit, featureLevel}) =>
 /** The effect of losing a node. @param {any} cluster @param {any} member */
 function impact(cluster, member) {
   const lost = cluster.groups.filter(group => group.nodes.includes(member.node) && margin(cluster, group) === 0);
-  return lost.length === 0 ? muted('no outage')
+  return lost.length === 0
+    ? muted('no outage')
     : html`<${Mark} kind="warn">${lost.length === cluster.groups.length ? 'full outage' : `stops ${lost.map(({group}) => group).join(', ')}`}<//>`;
 }
 
 /** @param {{cluster: any}} props */
-export const Nodes = ({cluster}) => html`<${List} title="Nodes" get="/cluster" query=${{figures: true}} rows=${cluster.nodes} id=${one => one.peer} none="None." columns=${[
-  text('Node', one => /^https?:/.test(one.client) && one.node !== cluster.node
-    ? html`<a href=${`${one.client.replace(/\/$/, '')}/console/`} rel="noreferrer" title="Open its console">${one.node}</a>` : html`<strong class="figure">${one.node}</strong>`),
-  text('State', one => marked(html`<${Mark} kind=${health(one)[0]}>${health(one)[1]}<//>`, {kind: 'node', name: one.node}, one.state === 'ALIVE' ? [] : ['node-down'])),
-  text('Role', roleOf),
-  age('Last contact', one => one.state !== 'ALIVE' && one.lastContactMillis),
-  numeric(latency)('Round trip', one => one.state === 'ALIVE' && cluster.links?.roundTripMillis[one.node]), count('Lag', lag),
-  text('Heap', ({figures: of}) => of && html`<${Bar} value=${of.heapUsedBytes} max=${of.heapMaxBytes}>${bytes(of.heapUsedBytes)} of ${bytes(of.heapMaxBytes)}<//>`, one => one.figures?.heapUsedBytes),
-  size('Disk free', one => one.figures?.diskFreeBytes), numeric(millis => html`<${Age} of=${millis} />`)('Uptime', one => one.figures?.uptimeMillis),
-  text('Version', one => one.figures ? build(one.figures) : muted(words(one.figuresMissing ?? '–')), one => one.figures?.version),
-  text('If it fails', one => cluster.leader && one.state === 'ALIVE' && impact(cluster, one))]} />`;
+export const Nodes = ({cluster}) =>
+  html`<${List} title="Nodes" get="/cluster" query=${{figures: true}} rows=${cluster.nodes} id=${one => one.peer} none="None." columns=${[
+    text('Node', one =>
+      /^https?:/.test(one.client) && one.node !== cluster.node
+        ? html`<a href=${`${one.client.replace(/\/$/, '')}/console/`} rel="noreferrer" title="Open its console">${one.node}</a>`
+        : html`<strong class="figure">${one.node}</strong>`,
+    ),
+    text('State', one =>
+      marked(
+        html`<${Mark} kind=${health(one)[0]}>${health(one)[1]}<//>`,
+        {kind: 'node', name: one.node},
+        one.state === 'ALIVE' ? [] : ['node-down'],
+      ),
+    ),
+    text('Role', roleOf),
+    age('Last contact', one => one.state !== 'ALIVE' && one.lastContactMillis),
+    numeric(latency)('Round trip', one => one.state === 'ALIVE' && cluster.links?.roundTripMillis[one.node]),
+    count('Lag', lag),
+    text(
+      'Heap',
+      ({figures: of}) =>
+        of &&
+        html`<${Bar} value=${of.heapUsedBytes} max=${of.heapMaxBytes}>${bytes(of.heapUsedBytes)} of ${bytes(of.heapMaxBytes)}<//>`,
+      one => one.figures?.heapUsedBytes,
+    ),
+    size('Disk free', one => one.figures?.diskFreeBytes),
+    numeric(millis => html`<${Age} of=${millis} />`)('Uptime', one => one.figures?.uptimeMillis),
+    text(
+      'Version',
+      one => (one.figures ? build(one.figures) : muted(words(one.figuresMissing ?? '–'))),
+      one => one.figures?.version,
+    ),
+    text('If it fails', one => cluster.leader && one.state === 'ALIVE' && impact(cluster, one)),
+  ]} />`;
 
 /** @param {string[]} current @param {string[]} regions @returns {Question} */
 const placeLeaders = (current, regions) => ({
   title: 'Preferred leader regions',
   text: 'Leaders move to the first of these regions that is available. Each move delays writes briefly.',
-  fields: [{id: 'regions', label: 'Regions', value: current.join(', '), hint: `Separated by commas, from: ${regions.join(', ')}. Empty for no preference.`}],
+  fields: [
+    {
+      id: 'regions',
+      label: 'Regions',
+      value: current.join(', '),
+      hint: `Separated by commas, from: ${regions.join(', ')}. Empty for no preference.`,
+    },
+  ],
   verb: 'Save',
   run: async values => {
     await call('PUT', '/cluster/placement', {body: {leaderRegions: values.regions.split(/[\s,]+/).filter(Boolean)}});
@@ -83,20 +117,34 @@ export function Zones({cluster}) {
   return html`<${Panel} title=${hasLabels(cluster) ? 'Zones' : 'Nodes'} get="/cluster" side=${html`
       ${leaderRegions.length > 0 && muted(`Leaders prefer ${leaderRegions.join(', then ')}`)}
       ${(regions.length > 1 || leaderRegions.length > 0) && hasRole('operator', 'cluster') && html`<${Action} action=${placeLeaders(leaderRegions, regions)}>Set leader regions<//>`}`}>
-    <div class="zones">${[...zones.keys()].sort().map(zone => html`<div class="zone" key=${zone}><strong>${zone || zones.size > 1 && 'no label'}</strong>
+    <div class="zones">${[...zones.keys()].sort().map(
+      zone => html`<div class="zone" key=${zone}><strong>${zone || (zones.size > 1 && 'no label')}</strong>
       <ul>${zones.get(zone)?.map(one => {
-    const led = groups.filter(group => group.leader === one.node).length;
-    return html`<li><${Mark} kind=${health(one)[0]}>${one.node}<//> <small>${words(one.standing)}, ${health(one)[1]}${led > 0 && `, leads ${counted(led, 'group')}`}</small></li>`;
-  })}</ul></div>`)}</div><//>`;
+        const led = groups.filter(group => group.leader === one.node).length;
+        return html`<li><${Mark} kind=${health(one)[0]}>${one.node}<//> <small>${words(one.standing)}, ${health(one)[1]}${led > 0 && `, leads ${counted(led, 'group')}`}</small></li>`;
+      })}</ul></div>`,
+    )}</div><//>`;
 }
 
 /** @param {{groups: number, remaining: number, moves: any[]}} props */
-export const Rebalancing = ({groups, remaining, moves}) => remaining > 0 && html`<${List} title="Rebalancing" get="/cluster" rows=${moves} id=${move => move.group}
+export const Rebalancing = ({groups, remaining, moves}) =>
+  remaining > 0 &&
+  html`<${List} title="Rebalancing" get="/cluster" rows=${moves} id=${move => move.group}
   side=${html`<${Bar} value=${groups - remaining} max=${groups}>${groups - remaining} of ${counted(groups, 'group')} in place<//>`} columns=${[
-  text('Group', 'group'), text('Adding', move => move.adding.join(', ')), text('Removing', move => move.removing.join(', '))]} />`;
+    text('Group', 'group'),
+    text('Adding', move => move.adding.join(', ')),
+    text('Removing', move => move.removing.join(', ')),
+  ]} />`;
 
 /** @param {{groups: any[]}} props */
-export const RaftGroups = ({groups}) => html`<${List} title="Raft groups" get="/cluster" rows=${groups} id=${group => group.group} none="None." columns=${[
-  text('Group', 'group'), text('Stores', ({group}) => group === 'coordination' ? 'locks, sessions, definitions' : 'messages, cache entries'),
-  text('Leader', ({leader}) => leader ?? html`<${Mark} kind="bad">none<//>`), text('Replicas', Replicas), count('Term', 'term'),
-  text('Findings', ({group}) => marked('', {kind: 'raft-group', name: group}))]} />`;
+export const RaftGroups = ({groups}) =>
+  html`<${List} title="Raft groups" get="/cluster" rows=${groups} id=${group => group.group} none="None." columns=${[
+    text('Group', 'group'),
+    text('Stores', ({group}) =>
+      group === 'coordination' ? 'locks, sessions, definitions' : 'messages, cache entries',
+    ),
+    text('Leader', ({leader}) => leader ?? html`<${Mark} kind="bad">none<//>`),
+    text('Replicas', Replicas),
+    count('Term', 'term'),
+    text('Findings', ({group}) => marked('', {kind: 'raft-group', name: group})),
+  ]} />`;

@@ -27,13 +27,17 @@ const instant = millis => new Date(Date.now() - elapsed() - millis);
 export const Clock = ({of}) => html`<time title=${instant(of).toISOString()}>${clock(instant(of))}</time>`;
 
 /** An elapsed time that keeps counting. @param {{of: number}} props */
-export const Age = ({of}) => html`<span class="figure" title=${`since ${clock(instant(of))}`}>${duration(of + elapsed())}</span>`;
+export const Age = ({of}) =>
+  html`<span class="figure" title=${`since ${clock(instant(of))}`}>${duration(of + elapsed())}</span>`;
 
 /** @param {{of: number}} props */
 export const Ago = ({of}) => html`<${Age} of=${of} /> ago (<${Clock} of=${of} />)`;
 
 /** @param {{of: number}} props */
-export const Countdown = ({of}) => isGiven(of) ? html`<span class="figure" title=${`until ${clock(instant(-of))}`}>${duration(of - elapsed())}</span>` : muted('–');
+export const Countdown = ({of}) =>
+  isGiven(of)
+    ? html`<span class="figure" title=${`until ${clock(instant(-of))}`}>${duration(of - elapsed())}</span>`
+    : muted('–');
 
 /** A shortened id, with the full id as a tooltip. @param {{of: string}} props */
 export const Session = ({of}) => html`<${Link} to=${['sessions', of]}><code title=${of}>${of.slice(0, 8)}</code><//>`;
@@ -46,10 +50,12 @@ export const Mark = ({kind, children}) =>
 export const Warning = ({children}) => html`<p><${Mark} kind="warn">${children}<//></p>`;
 
 /** A share of a whole, drawn beside the text that states it. @param {{value: number, max: number, children?: any}} props */
-export const Bar = ({value, max, children}) => html`<span class="figure"><progress aria-hidden="true" max=${max || 1} value=${value} /> ${children}</span>`;
+export const Bar = ({value, max, children}) =>
+  html`<span class="figure"><progress aria-hidden="true" max=${max || 1} value=${value} /> ${children}</span>`;
 
 /** The equivalent curl command. @param {string} of @param {Query} [query] */
-const command = (of, query) => `curl -sL ${key.get() && '-H "Authorization: Bearer $HOLDFAST_KEY" '}${quoted(address(of, query))}`;
+const command = (of, query) =>
+  `curl -sL ${key.get() && '-H "Authorization: Bearer $HOLDFAST_KEY" '}${quoted(address(of, query))}`;
 
 /** A page section with its equivalent curl command. */
 export class Panel extends Component {
@@ -67,11 +73,16 @@ export class Panel extends Component {
 }
 
 /** Names and values. @param {{of: [string, any][]}} props */
-export const Facts = ({of}) => html`<dl>${of.filter(([, value]) => isGiven(value))
-  .map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>`;
+export const Facts = ({of}) =>
+  html`<dl>${of
+    .filter(([, value]) => isGiven(value))
+    .map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>`;
 
 /** Headline figures. @param {{of: Tile[]}} props */
-export const Tiles = ({of}) => html`<div class="tiles">${of.map(({label, value, note, href}) =>
-  html`<${href ? 'a' : 'div'} key=${label} href=${href} class="tile"><span>${label}</span><strong>${value}</strong><small>${note}</small><//>`)}</div>`;
+export const Tiles = ({of}) =>
+  html`<div class="tiles">${of.map(
+    ({label, value, note, href}) =>
+      html`<${href ? 'a' : 'div'} key=${label} href=${href} class="tile"><span>${label}</span><strong>${value}</strong><small>${note}</small><//>`,
+  )}</div>`;
 
 export const here = () => node.name || 'This node';

@@ -25,7 +25,10 @@ function runs(history, values) {
     if (!Number.isFinite(value)) {
       return;
     }
-    if (!Number.isFinite(values[index - 1]) || history.atMillis[index] - history.atMillis[index - 1] > gapMillis(history)) {
+    if (
+      !Number.isFinite(values[index - 1]) ||
+      history.atMillis[index] - history.atMillis[index - 1] > gapMillis(history)
+    ) {
       found.push([]);
     }
     found[found.length - 1].push(index);
@@ -33,7 +36,9 @@ function runs(history, values) {
   return found;
 }
 
-class Chart extends /** @type {typeof Component<{history: SampleHistory, chart: ChartDefinition}, {pointer: number | null}>} */ (Component) {
+class Chart extends /** @type {typeof Component<{history: SampleHistory, chart: ChartDefinition}, {pointer: number | null}>} */ (
+  Component
+) {
   /** @type {{pointer: number | null}} */
   state = {pointer: null};
 
@@ -44,26 +49,32 @@ class Chart extends /** @type {typeof Component<{history: SampleHistory, chart: 
   /** @param {PointerEvent} event */
   point = event => {
     const box = /** @type {Element} */ (event.currentTarget).getBoundingClientRect();
-    this.setState({pointer: (event.clientX - box.x) / box.width * WIDTH});
+    this.setState({pointer: ((event.clientX - box.x) / box.width) * WIDTH});
   };
 
   render() {
-    const {history, chart: {title, lines, format = decimal}} = this.props;
+    const {
+      history,
+      chart: {title, lines, format = decimal},
+    } = this.props;
     const {pointer} = this.state;
     const {atMillis, nowMillis} = history;
     const start = Math.min(atMillis[0], nowMillis - SPAN_MILLIS_MIN);
-    const xs = atMillis.map(at => Math.round((at - start) / (nowMillis - start) * WIDTH));
-    const readers = Object.values(lines).map(line => typeof line === 'string' ? sample => sample(line) : line);
+    const xs = atMillis.map(at => Math.round(((at - start) / (nowMillis - start)) * WIDTH));
+    const readers = Object.values(lines).map(line => (typeof line === 'string' ? sample => sample(line) : line));
     const series = readers.map(value => atMillis.map((_, index) => value(sampleAt(history, index))));
     const peak = Math.max(0, ...series.flat().filter(Number.isFinite));
     const top = roundedUp(Math.max(1, peak));
     const pointed = pointer === null ? -1 : xs.findLastIndex(x => x <= pointer);
     const shown = pointed < 0 ? latestSample(history) : sampleAt(history, pointed);
-    const curves = series.map((values, line) => html`<g class="series-${line}">${runs(history, values).map(run => {
-      const outline = `M${run.map(index => `${xs[index]} ${(HEIGHT - values[index] / top * HEIGHT).toFixed(1)}`).join('L')}h0`;
-      const isShort = xs[run[run.length - 1]] - xs[run[0]] < DOT_WIDTH;
-      return html`${line === 0 && html`<path class="area" d=${`${outline}V${HEIGHT}H${xs[run[0]]}z`} />`}<path class=${isShort ? 'dot' : undefined} d=${outline} />`;
-    })}</g>`);
+    const curves = series.map(
+      (values, line) =>
+        html`<g class="series-${line}">${runs(history, values).map(run => {
+          const outline = `M${run.map(index => `${xs[index]} ${(HEIGHT - (values[index] / top) * HEIGHT).toFixed(1)}`).join('L')}h0`;
+          const isShort = xs[run[run.length - 1]] - xs[run[0]] < DOT_WIDTH;
+          return html`${line === 0 && html`<path class="area" d=${`${outline}V${HEIGHT}H${xs[run[0]]}z`} />`}<path class=${isShort ? 'dot' : undefined} d=${outline} />`;
+        })}</g>`,
+    );
     return html`<figure>
       <figcaption><span>${title}</span>
         ${Object.keys(lines).map((label, line) => html`<small class="series-${line}">${label} <strong>${orDash(format, readers[line](shown))}</strong></small>`)}</figcaption>
@@ -78,7 +89,13 @@ class Chart extends /** @type {typeof Component<{history: SampleHistory, chart: 
 }
 
 /** @param {{of: string, history?: SampleHistory, charts: ChartDefinition[]}} props */
-export const Charts = ({of, history, charts}) => html`<${Panel} title="History" get=${of}>${history && Object.keys(history.series).length > 0
-  ? html`<div class="charts">${charts.map(chart => html`<${Chart} key=${chart.title} history=${history} chart=${chart} />`)}</div>`
-  : html`<p class="none">${history ? `No samples yet. One is taken every ${duration(history.intervalMillis)}, of the cluster and of its 100 oldest queues and caches.`
-    : 'The history is unavailable.'}</p>`}<//>`;
+export const Charts = ({of, history, charts}) =>
+  html`<${Panel} title="History" get=${of}>${
+    history && Object.keys(history.series).length > 0
+      ? html`<div class="charts">${charts.map(chart => html`<${Chart} key=${chart.title} history=${history} chart=${chart} />`)}</div>`
+      : html`<p class="none">${
+          history
+            ? `No samples yet. One is taken every ${duration(history.intervalMillis)}, of the cluster and of its 100 oldest queues and caches.`
+            : 'The history is unavailable.'
+        }</p>`
+  }<//>`;

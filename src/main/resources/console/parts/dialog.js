@@ -15,8 +15,13 @@ export const filled = values => Object.fromEntries(Object.entries(values).filter
 function Input({id, label, hint, value = '', example, required, fixed, options, lines, narrow}) {
   const common = {name: id, defaultValue: value, placeholder: example, required, readOnly: fixed, spellcheck: false};
   return html`<label class=${narrow ? 'narrow' : ''}>${label}
-    ${options && !fixed ? html`<select name=${id}>${options.map(option => html`<option selected=${option === value}>${option}</option>`)}</select>`
-    : lines ? html`<textarea rows=${lines} ...${common} />` : html`<input ...${common} />`}
+    ${
+      options && !fixed
+        ? html`<select name=${id}>${options.map(option => html`<option selected=${option === value}>${option}</option>`)}</select>`
+        : lines
+          ? html`<textarea rows=${lines} ...${common} />`
+          : html`<input ...${common} />`
+    }
     ${hint && html`<small>${hint}</small>`}</label>`;
 }
 
@@ -29,7 +34,9 @@ export class Dialog extends Component {
   submit = async event => {
     event.preventDefault();
     const {question} = this.props;
-    const values = /** @type {Record<string, string>} */ (Object.fromEntries(new FormData(/** @type {HTMLFormElement} */ (event.target))));
+    const values = /** @type {Record<string, string>} */ (
+      Object.fromEntries(new FormData(/** @type {HTMLFormElement} */ (event.target)))
+    );
     if (question.name && values.confirmed !== question.name) {
       this.setState({problem: 'The name does not match.'});
       return;
@@ -61,14 +68,22 @@ export class Dialog extends Component {
 
   render({question}, {problem, busy}) {
     const {title, text, name, fields = [], verb, danger} = question;
-    return html`<dialog ref=${element => { this.dialog = element; }} aria-labelledby="question" class=${fields.some(({narrow}) => narrow) ? 'wide' : ''}
-      onCancel=${event => { event.preventDefault(); this.close(); }}>
+    return html`<dialog ref=${element => {
+      this.dialog = element;
+    }} aria-labelledby="question" class=${fields.some(({narrow}) => narrow) ? 'wide' : ''}
+      onCancel=${event => {
+        event.preventDefault();
+        this.close();
+      }}>
       <form onSubmit=${this.submit} autocomplete="off">
         <h2 id="question">${title}</h2>
         ${text && html`<p>${text}</p>`}
         ${fields.map(field => html`<${Input} key=${field.id} ...${field} />`)}
-        ${name && html`<label><span>Type <code>${name}</code> to confirm</span>
-          <input name="confirmed" required spellcheck=${false} /></label>`}
+        ${
+          name &&
+          html`<label><span>Type <code>${name}</code> to confirm</span>
+          <input name="confirmed" required spellcheck=${false} /></label>`
+        }
         ${problem && html`<p class="problem" role="alert">${problem}</p>`}
         <footer><button type="button" onClick=${this.close}>Cancel</button>
           <button class=${danger ? 'danger main' : 'main'} disabled=${busy}>${verb}</button></footer>

@@ -39,8 +39,12 @@ export function Filters({kind, hasPrefix = true, children}) {
   const allowed = kind ? prefixes('reader', kind) : [];
   return html`<form class="filters" role="search" onSubmit=${event => event.preventDefault()}>
     <${FilterField} id="search" label="Search" size=${20} />${hasPrefix && html`<${FilterField} id="prefix" label="Prefix" />`}${children}
-    ${!allowed.includes('') && allowed.length > 0 && html`<span class="muted">Your key is limited to the prefixes
-      ${allowed.map(prefix => html` <button type="button" onClick=${() => filter({prefix})}>${prefix}</button>`)}</span>`}
+    ${
+      !allowed.includes('') &&
+      allowed.length > 0 &&
+      html`<span class="muted">Your key is limited to the prefixes
+      ${allowed.map(prefix => html` <button type="button" onClick=${() => filter({prefix})}>${prefix}</button>`)}</span>`
+    }
   </form>`;
 }
 
@@ -53,9 +57,12 @@ export function Pages({cursor, id = 'cursor'}) {
   const at = (position = '') => to([place.page, ...place.names], {...place.query, [id]: position});
   const current = place.query[id];
   const previous = current && predecessors.get(at(current));
-  return (cursor || current) && html`<nav class="pages" aria-label="Pagination">
+  return (
+    (cursor || current) &&
+    html`<nav class="pages" aria-label="Pagination">
     ${current && html`<a href=${at()}>First page</a>`}
     ${previous && html`<a href=${previous}>Previous page</a>`}
     ${cursor && html`<a href=${at(cursor)} onClick=${() => predecessors.set(at(cursor), at(current))}>Next page</a>`}
-  </nav>`;
+  </nav>`
+  );
 }

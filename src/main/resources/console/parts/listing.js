@@ -17,7 +17,11 @@ const PAGE_ROWS = 100;
  * @param {Read} read
  * @returns {Promise<RowPage>}
  */
-export async function readRows({of, field, query, columns, sortKeys, limitMax = 500, complete = async rows => rows}, place, read) {
+export async function readRows(
+  {of, field, query, columns, sortKeys, limitMax = 500, complete = async rows => rows},
+  place,
+  read,
+) {
   const {search: wanted, sort, cursor} = place.query;
   if (sortKeys || (!wanted && !sort)) {
     const page = await read(of, {...query, cursor});
@@ -33,7 +37,11 @@ export async function readRows({of, field, query, columns, sortKeys, limitMax = 
   } while (next && ++pages < SCANNED_PAGES_MAX);
   const rows = sorted(matching(await complete(all, read), columns, wanted), columns, sort);
   const end = (Number(cursor) || 0) + PAGE_ROWS;
-  return {rows: rows.slice(end - PAGE_ROWS, end), cursor: end < rows.length ? String(end) : '', truncatedAt: next ? all.length : undefined};
+  return {
+    rows: rows.slice(end - PAGE_ROWS, end),
+    cursor: end < rows.length ? String(end) : '',
+    truncatedAt: next ? all.length : undefined,
+  };
 }
 
 /** Shows the result of readRows. @param {{page: RowPage, columns: Column[], id: (row: any) => string, none: string}} props */
@@ -52,8 +60,14 @@ export function Rows({page: {rows, cursor, truncatedAt, missing = []}, columns, 
  * @param {any[]} rows
  * @param {Read} read
  */
-export const withFullStats = (kind, rows, read) => Promise.all(rows.map(async row => row.stats.unavailableGroups.length === 0 ? row
-  : {...row, stats: await read(path`/${kind}s/${row[kind]}/stats`).catch(() => row.stats)}));
+export const withFullStats = (kind, rows, read) =>
+  Promise.all(
+    rows.map(async row =>
+      row.stats.unavailableGroups.length === 0
+        ? row
+        : {...row, stats: await read(path`/${kind}s/${row[kind]}/stats`).catch(() => row.stats)},
+    ),
+  );
 
 /** The address's search and order, as parameters of the API. @param {Record<string, string>} query @param {Record<string, string>} sortKeys */
 function serverOrder({search = '', sort = ''}, sortKeys) {
@@ -66,13 +80,30 @@ function serverOrder({search = '', sort = ''}, sortKeys) {
  * @param {Listing} list
  * @returns {Page}
  */
-export function listing({kind, query: always, none = `No ${kind}s.`, columns, filters, above, toolbar, diagnosed, ...source}) {
+export function listing({
+  kind,
+  query: always,
+  none = `No ${kind}s.`,
+  columns,
+  filters,
+  above,
+  toolbar,
+  diagnosed,
+  ...source
+}) {
   const all = `${kind}s`;
   const {sortKeys} = source;
   const shown = columns.map(column => ({...column, fixed: sortKeys && !sortKeys[column.head]}));
   /** @param {Place} place */
-  const query = place =>
-    ({...place.query, ...always, search: '', sort: '', cursor: '', prefix: allowedPrefix(kind, place.query.prefix), ...sortKeys && serverOrder(place.query, sortKeys)});
+  const query = place => ({
+    ...place.query,
+    ...always,
+    search: '',
+    sort: '',
+    cursor: '',
+    prefix: allowedPrefix(kind, place.query.prefix),
+    ...(sortKeys && serverOrder(place.query, sortKeys)),
+  });
   return {
     title: () => all[0].toUpperCase() + all.slice(1),
     toolbar,

@@ -5,7 +5,7 @@ import {bytes, decimal, number} from '../text.js';
 import {Age, Clock, Countdown, html, isGiven, Link, muted, Panel, Session} from './basics.js';
 
 /** @param {Shown} field @returns {(row: any) => any} */
-const reader = field => typeof field === 'string' ? row => row[field] : field;
+const reader = field => (typeof field === 'string' ? row => row[field] : field);
 
 /** The text of rendered content. A shortened id counts in full. @param {any} content @returns {string} */
 function textOf(content) {
@@ -16,20 +16,31 @@ function textOf(content) {
     return isGiven(content) ? String(content) : '';
   }
   const {type, props} = content;
-  return textOf(typeof type === 'function' ? type(props) : type === 'code' && props.title || props.children);
+  return textOf(typeof type === 'function' ? type(props) : (type === 'code' && props.title) || props.children);
 }
 
 /** A kind of numeric column. @param {(value: any) => any} format @returns {(head: string, field: Shown) => Column} */
 export const numeric = format => (head, field) => {
   const value = reader(field);
-  return {head, figure: true, value, has: row => isGiven(value(row)), cell: row => isGiven(value(row)) ? format(value(row)) : muted('–')};
+  return {
+    head,
+    figure: true,
+    value,
+    has: row => isGiven(value(row)),
+    cell: row => (isGiven(value(row)) ? format(value(row)) : muted('–')),
+  };
 };
 
 /** @param {string} head @param {Shown} field @param {(row: any) => any} [value] what to sort and search by @returns {Column} */
-export const text = (head, field, value = row => textOf(reader(field)(row))) => ({head, value, has: row => isGiven(reader(field)(row)), cell: reader(field)});
+export const text = (head, field, value = row => textOf(reader(field)(row))) => ({
+  head,
+  value,
+  has: row => isGiven(reader(field)(row)),
+  cell: reader(field),
+});
 
-export const count = numeric(value => value === 0 ? muted(0) : number(value));
-export const rate = numeric(value => value === 0 ? muted(0) : decimal(value));
+export const count = numeric(value => (value === 0 ? muted(0) : number(value)));
+export const rate = numeric(value => (value === 0 ? muted(0) : decimal(value)));
 export const size = numeric(bytes);
 export const age = numeric(value => html`<${Age} of=${value} /> <${Clock} of=${value} />`);
 export const left = numeric(value => html`<${Countdown} of=${value} />`);
@@ -52,8 +63,13 @@ export function sorted(rows, columns, order = '') {
     return rows;
   }
   const sign = order.startsWith('-') ? -1 : 1;
-  return rows.map(row => [column.value(row), row])
-    .sort(([one], [other]) => Number(isGiven(other)) - Number(isGiven(one)) || sign * (typeof one === 'number' ? one - other : COLLATOR.compare(one, other)))
+  return rows
+    .map(row => [column.value(row), row])
+    .sort(
+      ([one], [other]) =>
+        Number(isGiven(other)) - Number(isGiven(one)) ||
+        sign * (typeof one === 'number' ? one - other : COLLATOR.compare(one, other)),
+    )
     .map(([, row]) => row);
 }
 
@@ -65,7 +81,10 @@ export function matching(rows, columns, wanted) {
   const searched = columns.filter(({head, figure}) => head && !figure);
   const terms = wanted.toLowerCase().split(/\s+/);
   return rows.filter(row => {
-    const content = searched.map(({value}) => value(row)).join(' ').toLowerCase();
+    const content = searched
+      .map(({value}) => value(row))
+      .join(' ')
+      .toLowerCase();
     return terms.every(term => content.includes(term));
   });
 }
@@ -74,9 +93,11 @@ export function matching(rows, columns, wanted) {
 function Head({column: {head, figure, fixed}, order, onSort}) {
   const cycle = figure ? [`-${head}`, head, ''] : [head, `-${head}`, ''];
   const direction = head && !fixed ? {[head]: 'ascending', [`-${head}`]: 'descending'}[order] : undefined;
-  return html`<th role="columnheader" class=${figure ? 'right' : ''} aria-sort=${direction}>${head && onSort && !fixed
-    ? html`<button onClick=${() => onSort(cycle[(cycle.indexOf(order) + 1) % cycle.length])}>${head}</button>`
-    : head || html`<span class="hidden">Actions</span>`}</th>`;
+  return html`<th role="columnheader" class=${figure ? 'right' : ''} aria-sort=${direction}>${
+    head && onSort && !fixed
+      ? html`<button onClick=${() => onSort(cycle[(cycle.indexOf(order) + 1) % cycle.length])}>${head}</button>`
+      : head || html`<span class="hidden">Actions</span>`
+  }</th>`;
 }
 
 /** Sorts its rows itself, unless `onSort` is given or they are `fixed`. A column without any value is left out. */
@@ -91,9 +112,11 @@ export class Table extends Component {
     const sort = onSort ?? (rows.length > 1 && !fixed && (next => this.setState({order: next})));
     return html`<table role="table" class=${onSort ? 'paged' : ''}>
       <thead><tr role="row">${shown.map(column => html`<${Head} key=${column.head} column=${column} order=${order} onSort=${sort} />`)}</tr></thead>
-      <tbody>${(onSort ? rows : sorted(rows, shown, order)).map(row => html`<tr role="row" key=${id(row)}>
+      <tbody>${(onSort ? rows : sorted(rows, shown, order)).map(
+        row => html`<tr role="row" key=${id(row)}>
         ${shown.map(({head, cell, figure}) => html`<td role="cell" data-head=${head} class=${figure || !head ? 'right' : ''}>${cell(row)}</td>`)}
-      </tr>`)}</tbody>
+      </tr>`,
+      )}</tbody>
     </table>`;
   }
 }
