@@ -54,6 +54,9 @@ class RequestMemoryIT {
     /** The default of holdfast.http.body-max. Only the operations with a limit of their own carry users' data. */
     private static final int ORDINARY_BODY_BYTES = 64 * 1_024;
 
+    /** The start of the problem of an item. A diagnosis may quote the same words in a summary. */
+    private static final String ITEM_WITHOUT_MEMORY = "\"detail\":\"this node has no memory for the content";
+
     /** Mutations that may succeed must not destroy the large resources. */
     private static final Map<String, String> SCRATCH = Map.of("queue", "scratch", "cache", "scratch");
 
@@ -87,8 +90,7 @@ class RequestMemoryIT {
         assertThat(responses)
                 .as("%s", request)
                 .allMatch(response -> response.status() < 500)
-                .noneMatch(
-                        response -> response.status() < 300 && response.start().contains("no memory for the content"));
+                .noneMatch(response -> response.status() < 300 && response.start().contains(ITEM_WITHOUT_MEMORY));
         return responses;
     }
 

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.web.client.RestClient;
 
 /** The findings about running nodes that do not keep up with the others. Five voters can spare two. */
 @Timeout(900)
@@ -91,7 +92,11 @@ class PeerFindingsIT {
         var finding = at("n1").awaitFinding(DISK_UNCONFIRMED, "node n4");
         assertThat(finding.remedy()).startsWith("Start n5.").contains("accept-disk");
         assertThat(cluster.logs("n4")).contains(finding.summary());
-        assertThat(api.http().get("n4", "/actuator/health").toString()).contains(finding.summary());
+        var health = RestClient.create()
+                .get()
+                .uri(cluster.url("n4").resolve("/actuator/health"))
+                .exchange((_, response) -> response.bodyTo(String.class));
+        assertThat(health).contains(finding.summary());
 
         cluster.start("n5");
         at("n1").awaitGone(DISK_UNCONFIRMED);

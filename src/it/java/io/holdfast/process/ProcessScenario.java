@@ -50,6 +50,9 @@ final class ProcessScenario {
                 .with("spring.ssl.bundle.pem.node.reload-on-update", true)
                 .with("spring.ssl.bundle.watch.file.quiet-period", "1s")
                 .with("holdfast.data-groups", 0)
+                // The node rejects locks at about the usage that it reports, unless they are within their guaranteed
+                // share. That share must be enough to fill the old generation.
+                .with("holdfast.memory.state-percent", 80)
                 .with("holdfast.diagnosis.event-window", "5s");
         try (var cluster = ProcessCluster.withoutRelays(plan);
                 var user = new ClusterUser(cluster, "")) {
@@ -73,11 +76,10 @@ final class ProcessScenario {
 
     private void run(PackagedJar jar) throws IOException {
         cluster.node(NODE).wrapProcess(List.of("sh", "-c", "ulimit -n " + FILES_MAX + " && exec \"$@\"", "sh"));
-        cluster.start(NODE, jar.withOption("-Xmx112m"));
+        cluster.start(NODE, jar.withOption("-Xmx100m"));
         cluster.awaitReady();
         leakConnections();
-        var session = LockScenarios.session(user);
-        try (var _ = new Repeater(1, Duration.ofMillis(20), () -> fillHeap(session))) {
+        try (var _ = new Repeater(1, Duration.ofMillis(20), this::fillHeap)) {
             renewCertificate();
             user.awaitFinding(HEAP_LOW, SUBJECT, "-Xmx");
         }
@@ -114,8 +116,10 @@ final class ProcessScenario {
     }
 
     /** Acquires more locks until the old generation is full enough, and then has it collected. */
-    private void fillHeap(String session) {
+    private void fillHeap() {
         if (oldGeneration("used") < 0.87) {
+            // One session cannot hold enough locks.
+            var session = LockScenarios.session(user);
             var operations = Stream.generate(() -> UUID.randomUUID().toString().repeat(7))
                     .limit(256)
                     .map(lock -> LockScenarios.acquire(lock, session, lock, "X"))
