@@ -21,7 +21,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.cache.Caching;
 import javax.cache.configuration.Configuration;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,9 +45,9 @@ import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.ClassPathResource;
 
-/** Tests that Spring Boot's cache settings are obeyed or reported. */
+/** Tests that Spring Boot's cache settings are obeyed, or refused if they set a limit. */
 @Timeout(300)
-@Isolated("reads the log, and uses the JVM's JCache manager")
+@Isolated("uses the JVM's JCache manager")
 class CacheSettingsTest {
 
     @EnableCaching
@@ -57,9 +56,6 @@ class CacheSettingsTest {
     record SecondLevelCache(javax.cache.CacheManager manager) {}
 
     private static final String PROVIDER = "com.github.benmanes.caffeine.jcache.spi.CaffeineCachingProvider";
-
-    @AutoClose
-    private final Warnings warnings = new Warnings("IgnoredCacheSettings");
 
     private final ApplicationContextRunner byDefault = new ApplicationContextRunner()
             .withConfiguration(
@@ -86,17 +82,17 @@ class CacheSettingsTest {
     @ParameterizedTest
     @MethodSource("providerProperties")
     @ValueSource(strings = "type")
-    void propertyOfAnotherProviderIsReportedOnce(String name) {
+    void propertyOfAnotherProviderFailsTheStartupIfItSetsALimit(String name) {
         boolean isLimiting = List.of("redis.time-to-live", "redis.key-prefix", "couchbase.expiration")
                 .contains(name);
         application.withPropertyValues("spring.cache." + name + "=redis").run(context -> {
-            var reports = isLimiting ? List.of(context.getStartupFailure().getMessage()) : warnings.messages();
-            assertThat(reports)
-                    .singleElement()
-                    .asString()
-                    .startsWith("spring.cache." + name + " has no effect")
-                    .containsPattern("use (holdfast.client|management.metrics)");
-            assertThat(context.getStartupFailure() != null).isEqualTo(isLimiting);
+            if (isLimiting) {
+                assertThat(context)
+                        .getFailure()
+                        .hasMessageContainingAll("spring.cache." + name + " has no effect", "use holdfast.client");
+            } else {
+                assertThat(context).hasNotFailed();
+            }
         });
     }
 
@@ -150,14 +146,6 @@ class CacheSettingsTest {
                         assertThat(cache.get("tea")).isNull();
                     });
         }
-        assertThat(warnings.messages()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @ValueSource(classes = {CacheManagerCustomizer.class, JCacheManagerCustomizer.class})
-    void customizerThatDoesNotRunGetsOneWarning(Class<?> type) {
-        withMock(type).run(context -> assertThat(context).hasNotFailed());
-        assertThat(warnings.messages()).singleElement().asString().contains(type.getName() + " has no effect");
     }
 
     @ParameterizedTest
@@ -171,7 +159,6 @@ class CacheSettingsTest {
             assertThat(manager.getCache("prices").get("tea")).isNull();
             assertThat(manager.getCacheNames()).doesNotHaveDuplicates();
         });
-        assertThat(warnings.messages()).isEmpty();
     }
 
     @ParameterizedTest
@@ -231,7 +218,6 @@ class CacheSettingsTest {
                     assertThat(manager.get().getCache("region")).isNotNull();
                 });
         assertThat(manager.get().isClosed()).isTrue();
-        assertThat(warnings.messages()).isEmpty();
     }
 
     /** The contexts of a test suite share the JVM's JCache manager. */
@@ -273,7 +259,6 @@ class CacheSettingsTest {
             cache.put("nobody", null);
             assertThat(cache.get("nobody")).isNull();
         });
-        assertThat(warnings.messages()).isEmpty();
     }
 
     private <T> ApplicationContextRunner withMock(Class<T> type) {

@@ -2,12 +2,9 @@ package io.holdfast.spring;
 
 import static io.holdfast.spring.HoldfastCacheProperties.PREFIX;
 
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -15,13 +12,12 @@ import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.util.Assert;
 
 /**
- * Reports each cache setting that has no effect on the auto-configured {@link HoldfastCacheManager}. One that limits
- * what is cached, or for how long, fails the startup, because callers would get values that it excludes.
+ * Fails the startup if a setting that limits what is cached, or for how long, has no effect on the auto-configured {@link
+ * HoldfastCacheManager}, because callers would get values that it excludes.
  */
 record IgnoredCacheSettings(ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans)
         implements SmartInitializingSingleton {
 
-    private static final Logger LOG = LoggerFactory.getLogger(IgnoredCacheSettings.class);
     private static final String PER_CACHE = PREFIX + ".caches";
 
     /** The properties under {@code spring.cache}, each with the one that replaces it. */
@@ -32,22 +28,14 @@ record IgnoredCacheSettings(ConfigurableEnvironment environment, ConfigurableLis
             PREFIX + ".defaults.cache-null-values",
             "redis.key-prefix",
             "holdfast.client.name-prefix",
-            "redis.use-key-prefix",
-            "holdfast.client.name-prefix",
-            "redis.enable-statistics",
-            "management.metrics.enable.cache",
-            "caffeine.cache-mode",
-            PER_CACHE,
             "caffeine.spec",
             PREFIX + ".defaults.ttl",
             "couchbase.expiration",
-            PREFIX + ".defaults.ttl",
-            "infinispan.config",
-            PER_CACHE);
+            PREFIX + ".defaults.ttl");
 
-    /** Matches the settings that fail the startup; a property is followed by its value. */
-    private static final Pattern LIMITING = Pattern.compile(
-            "time-to-live|expiration|expireAfter|refreshAfter|[.]key-prefix|cache-null-values=false|RedisCache");
+    /** Matches a property, followed by its value, if that sets a limit. */
+    private static final Pattern LIMITING =
+            Pattern.compile("time-to-live|expiration|expireAfter|refreshAfter|[.]key-prefix|cache-null-values=false");
 
     private static final Pattern OPTION =
             Pattern.compile("(?i)holdfast[._]client[._]cache[._]((caches|defaults)[._\\[].+)");
@@ -59,9 +47,10 @@ record IgnoredCacheSettings(ConfigurableEnvironment environment, ConfigurableLis
 
     @Override
     public void afterSingletonsInstantiated() {
-        var type = environment.getProperty("spring.cache.type", "");
-        if (!type.equalsIgnoreCase("none")) {
-            checkOtherProviders(type);
+        if (!"none".equalsIgnoreCase(environment.getProperty("spring.cache.type"))) {
+            REPLACEMENTS.forEach(this::checkProperty);
+            checkBean("org.springframework.data.redis.cache.RedisCacheConfiguration");
+            checkBean(BootCache.className("RedisCacheManagerBuilderCustomizer"));
         }
         environment.getPropertySources().stream()
                 .flatMap(source -> source instanceof EnumerablePropertySource<?> enumerable
@@ -71,39 +60,22 @@ record IgnoredCacheSettings(ConfigurableEnvironment environment, ConfigurableLis
                 .forEach(IgnoredCacheSettings::checkOption);
     }
 
-    private void checkOtherProviders(String type) {
-        if (!type.isEmpty()) {
-            report("spring.cache.type", type, PREFIX + ".enabled");
-        }
-        REPLACEMENTS.forEach(this::checkProperty);
-        if (!beans.containsSingleton(JCacheRegistrar.BEAN)) {
-            List.of("jcache.config", "jcache.provider").forEach(name -> checkProperty(name, PER_CACHE));
-            checkBean(BootCache.className("JCacheManagerCustomizer"));
-        }
-        checkBean("org.springframework.data.redis.cache.RedisCacheConfiguration");
-        checkBean(BootCache.className("RedisCacheManagerBuilderCustomizer"));
-        checkBean(BootCache.className("CacheManagerCustomizer"));
-    }
-
     private void checkProperty(String name, String replacement) {
         var value = environment.getProperty("spring.cache." + name);
-        if (value != null) {
-            report("spring.cache." + name, value, replacement);
+        if (value != null && LIMITING.matcher(name + "=" + value).find()) {
+            throw refusal("spring.cache." + name, replacement);
         }
     }
 
     private void checkBean(String type) {
         if (BootCache.hasBean(type, beans)) {
-            report("The bean of type " + type, "", PER_CACHE);
+            throw refusal("The bean of type " + type, PER_CACHE);
         }
     }
 
-    private static void report(String setting, String value, String replacement) {
-        var text = setting + " has no effect on Holdfast's caches; remove it, and use " + replacement + " instead";
-        Assert.state(
-                !LIMITING.matcher(setting + "=" + value).find(),
-                () -> text + ". To keep the other provider, set " + PREFIX + ".enabled=false");
-        LOG.warn(text);
+    private static IllegalStateException refusal(String setting, String replacement) {
+        return new IllegalStateException(setting + " has no effect on Holdfast's caches; remove it, and use "
+                + replacement + " instead. To keep the other provider, set " + PREFIX + ".enabled=false");
     }
 
     private static void checkOption(String property) {

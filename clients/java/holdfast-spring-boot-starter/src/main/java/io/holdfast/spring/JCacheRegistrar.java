@@ -22,7 +22,7 @@ import org.springframework.util.ClassUtils;
 record JCacheRegistrar(Environment environment) implements BeanFactoryPostProcessor {
 
     /** The name of both the bean and its factory method. */
-    static final String BEAN = "jCacheCacheManager";
+    private static final String BEAN = "jCacheCacheManager";
 
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
