@@ -8,8 +8,12 @@ import static org.mockito.Mockito.when;
 import jakarta.persistence.EntityManager;
 import java.sql.Connection;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+import org.hibernate.SessionEventListener;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -176,6 +180,37 @@ abstract class StaleStateContract extends WalletFixture {
         Runnable increment = () -> locked(() -> counts.get().merge(key, 1, Integer::sum));
         start(increment).join();
         increment.run();
+    }
+
+    @Test
+    void unchangedEntitiesOfOneClassShareAQuery() {
+        var ids = Stream.generate(() -> wallets.save(new Wallet()).id).limit(20).toList();
+        as(Caller.OPEN_IN_VIEW, () -> {
+            var loaded = wallets.findAllById(ids);
+            var queries = new AtomicInteger();
+            entities.unwrap(Session.class).addEventListeners(new SessionEventListener() {
+                private static final long serialVersionUID = 1;
+
+                @Override
+                public void jdbcExecuteStatementStart() {
+                    queries.incrementAndGet();
+                }
+            });
+            locked(() -> {});
+            assertThat(queries)
+                    .as("one for the rows, and one for each eager collection")
+                    .hasValue(1 + ids.size());
+
+            concurrently(() -> {
+                wallets.findById(loaded.get(0).id).orElseThrow().partner = wallet();
+                wallets.findById(loaded.get(1).id).orElseThrow().address.city = "Bern";
+                wallets.findById(loaded.get(2).id).orElseThrow().holder = null;
+            });
+            locked(() -> {});
+            assertThat(loaded.get(0).partner.id).isEqualTo(id);
+            assertThat(loaded.get(1).address.city).isEqualTo("Bern");
+            assertThat(loaded.get(2).holder).isNull();
+        });
     }
 
     @Test

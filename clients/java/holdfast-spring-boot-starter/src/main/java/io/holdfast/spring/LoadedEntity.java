@@ -71,8 +71,7 @@ final class LoadedEntity {
 
     boolean isModified() {
         var values = persister.getValues(entity);
-        return !differences(values, Objects.requireNonNullElse(entry.getLoadedState(), values))
-                        .isEmpty()
+        return !differences(values, loadedState()).isEmpty()
                 || Stream.of(values)
                         .anyMatch(value -> value instanceof PersistentCollection<?> collection && collection.isDirty());
     }
@@ -94,11 +93,27 @@ final class LoadedEntity {
      *
      * @throws OptimisticLockingFailureException if they conflict
      */
-    void refreshIfOutdated() {
+    static void refreshAll(EventSource session, List<LoadedEntity> entities) {
+        var states = new HashMap<EntityPersister, Map<Object, Object[]>>();
+        entities.stream()
+                .filter(each -> !each.isWritten())
+                .forEach(each -> states.computeIfAbsent(each.persister, _ -> new HashMap<>())
+                        .put(each.id(), each.loadedState()));
+        states.forEach((persister, loaded) ->
+                loaded.keySet().removeAll(new RowComparison(session, persister).unchanged(loaded)));
+        entities.forEach(each ->
+                each.refresh(states.getOrDefault(each.persister, Map.of()).containsKey(each.id())));
+    }
+
+    /** A read-only entity has no loaded state. */
+    private Object[] loadedState() {
+        return Objects.requireNonNullElseGet(entry.getLoadedState(), () -> persister.getValues(entity));
+    }
+
+    private void refresh(boolean rowMayBeOutdated) {
         var values = persister.getValues(entity);
-        var loaded = Objects.requireNonNullElse(entry.getLoadedState(), values);
-        if (!isWritten() && isRowOutdated(loaded)) {
-            refreshRow(values, loaded);
+        if (rowMayBeOutdated && isRowOutdated(loadedState())) {
+            refreshRow(values, loadedState());
         }
         for (int index = 0; index < values.length; index++) {
             if (values[index] instanceof PersistentCollection<?> collection && isOutdated(collection)) {

@@ -5,13 +5,11 @@ import java.sql.Connection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.hibernate.FlushMode;
 import org.hibernate.Session;
 import org.hibernate.event.spi.EventSource;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.JpaTransactionManager;
@@ -23,8 +21,6 @@ import org.springframework.util.Assert;
 
 /** Orders the reads and writes of the current thread's Hibernate sessions with its locks. */
 final class PersistenceContexts {
-
-    private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
 
     private PersistenceContexts() {}
 
@@ -79,16 +75,9 @@ final class PersistenceContexts {
         if (context.isFlushing() || context.getCascadeLevel() > 0 || !context.isLoadFinished()) {
             return; // an entity callback must not use the session
         }
-        if (!TransactionSynchronizationManager.isActualTransactionActive()
-                && session.getJdbcCoordinator().getLogicalConnection().isPhysicallyConnected()
-                && !HAS_WARNED.getAndSet(true)) {
-            LoggerFactory.getLogger(WithLock.class)
-                    .warn("With open-in-view, a request keeps its database connection while it waits for a lock, so"
-                            + " waiters can exhaust the pool and block the holder; set spring.jpa.open-in-view=false");
-        }
         var entities = LoadedEntity.unprotectedIn(session);
         if (!entities.isEmpty()) {
-            readWithoutFlushing(session, () -> entities.forEach(LoadedEntity::refreshIfOutdated));
+            readWithoutFlushing(session, () -> LoadedEntity.refreshAll(session, entities));
         }
     }
 
