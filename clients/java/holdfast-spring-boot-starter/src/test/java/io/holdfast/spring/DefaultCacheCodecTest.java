@@ -19,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -72,6 +73,12 @@ class DefaultCacheCodecTest {
             String answer,
 
             String salt) {}
+
+    record User(String name, String password) {}
+
+    record Post(
+            @JsonIgnoreProperties({"password", "hibernateLazyInitializer"})
+            Object author) {}
 
     private static final Person ANN = new Person("Ann", LocalDate.of(1999, 12, 31));
     private static final List<String> PACKAGES = List.of("io.holdfast.spring");
@@ -166,6 +173,23 @@ class DefaultCacheCodecTest {
                     assertThatThrownBy(() -> encode(value)).hasMessageContaining("Credentials." + field);
                     assertThatThrownBy(() -> CacheKey.of(value)).hasMessageContaining("Credentials." + field);
                 });
+    }
+
+    @Test
+    void propertyThatAFieldHidesIsNotStored() {
+        var user = new User("Ann", "secret");
+        for (var author : List.of(
+                user,
+                List.of(user),
+                new User[] {user},
+                Optional.of(user),
+                Map.of("a", user),
+                Map.of("password", "secret"))) {
+            assertThatThrownBy(() -> encode(new Post(author))).hasMessageContaining("password is transient or hidden");
+        }
+        var harmless = new Post(new User("Ann", null));
+        assertThat(copy(harmless)).isEqualTo(harmless);
+        assertThat(copy(user)).isEqualTo(user);
     }
 
     @Test
