@@ -127,7 +127,7 @@ record CacheKey(String slot, String identity) {
         return new Part(Map.of(label, part.slot()), part.identity());
     }
 
-    private static String sha256(byte[] bytes) {
+    static String sha256(byte[] bytes) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
         } catch (NoSuchAlgorithmException e) {

@@ -33,6 +33,9 @@ final class CacheStore {
     /** Limits the duration of a load whose result is cached, as the renewals of a fill lease do. */
     static final Duration PLACEHOLDER_TTL = Duration.ofMinutes(5);
 
+    /** A put is repeated if a reader has written a placeholder or a loaded value during its checks. */
+    private static final int PUT_ATTEMPTS = 3;
+
     final SharedCache cache;
     final CacheEntryFormat format;
     final Duration requestLimit;
@@ -44,7 +47,7 @@ final class CacheStore {
     private final EntryOptions options;
     private final boolean keepsCopies;
 
-    private final EvictionMarkers evictions;
+    private final ChangeMarkers markers;
 
     private volatile boolean isCreated;
 
@@ -61,7 +64,7 @@ final class CacheStore {
         this.requestLimit = requestLimit;
         this.cache = chosen.localCopies ? cache.withLocalCopies() : cache;
         this.format = format;
-        evictions = new EvictionMarkers(cache);
+        markers = new ChangeMarkers(cache);
         keepsCopies = chosen.localCopies;
         settings = initialTtl == null ? Map.of() : Map.of("ttl", initialTtl.toMillis() + "ms");
         var tagged = EntryOptions.defaults().tags(TAG);
@@ -164,7 +167,7 @@ final class CacheStore {
     /** Deletes an unusable entry unless it has been replaced, so that the next read obtains a fill lease. */
     void discard(CacheKey key, Content unusable) {
         if (unusable == null) {
-            write(key, null);
+            write(key, null, null);
             return;
         }
         getIncludingStale(key)
@@ -172,21 +175,51 @@ final class CacheStore {
                 .ifPresent(entry -> cache.delete(key.slot(), entry.version()));
     }
 
-    /** Writes an entry. If the content is null or cannot be stored, deletes the previous entry instead. */
-    void write(CacheKey key, Content content) {
-        mark(() -> evictions.beforeChange(key));
+    /** Returns the start of a put that follows later. The put itself reports an outage. */
+    ChangeMarkers.Start start() {
+        try {
+            return call(markers::start);
+        } catch (HoldfastException e) {
+            return ChangeMarkers.Start.unknown();
+        }
+    }
+
+    /**
+     * Writes an entry. If the content is null or cannot be stored, deletes the previous entry instead.
+     *
+     * @param start the point after which another thread's change prevents the write, or null for an unconditional write
+     */
+    void write(CacheKey key, Content content, ChangeMarkers.Start start) {
         boolean isStored = false;
         try {
             isStored = content != null
-                    && store(key, () -> {
-                        cache.put(key.slot(), content, options);
-                        return true;
-                    });
+                    && store(key, () -> start == null ? put(key, content) : putInOrder(key, content, start));
         } finally {
             if (!isStored) {
+                mark(() -> markers.beforeChange(key));
                 remove(() -> delete(key));
             }
         }
+    }
+
+    private boolean put(CacheKey key, Content content) {
+        mark(() -> markers.beforeChange(key));
+        cache.put(key.slot(), content, options);
+        return true;
+    }
+
+    private boolean putInOrder(CacheKey key, Content content, ChangeMarkers.Start start) {
+        for (int attempt = 0; attempt < PUT_ATTEMPTS; attempt++) {
+            var entry = getIncludingStale(key);
+            var version = entry.isPresent() ? OptionalLong.of(entry.get().version()) : reserve(key);
+            if (!markers.claim(key, start)) {
+                return false;
+            }
+            if (version.isPresent() && cache.replace(key.slot(), version.getAsLong(), content, options)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The client repeats only a limited number of failed deletions. Beyond it, a purge replaces them, and is repeated. */
@@ -225,7 +258,7 @@ final class CacheStore {
      * @param readNanos the result of {@link EarlierReads#startNanos}
      */
     boolean mayCache(CacheKey key, Long readNanos) {
-        return readNanos == null || !call(() -> evictions.mayBeEvictedSince(key, readNanos));
+        return readNanos == null || !call(() -> markers.mayHaveChangedSince(key, readNanos));
     }
 
     boolean putIfAbsent(CacheKey key, Content content) {
@@ -275,7 +308,7 @@ final class CacheStore {
     }
 
     void clear() {
-        mark(evictions::beforeClear);
+        mark(markers::beforeClear);
         remove(() -> cache.purge(TAG));
     }
 }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -19,7 +20,7 @@ final class CacheTransaction implements TransactionSynchronization {
 
     /**
      * @param content the new entry, or null for an eviction
-     * @param version the version that the entry must still have, or null for an unconditional write
+     * @param version the version that the entry must still have, or null for a put or an eviction
      */
     private record Change(CacheKey key, Content content, Long version) {
 
@@ -27,6 +28,12 @@ final class CacheTransaction implements TransactionSynchronization {
             return new Change(key, null, null);
         }
     }
+
+    /** Counts the unfinished instances of each thread, because searching the synchronizations takes longer than a hit. */
+    private static final ThreadLocal<AtomicInteger> OPEN = ThreadLocal.withInitial(AtomicInteger::new);
+
+    /** Kept because a JTA transaction can complete on another thread. */
+    private final AtomicInteger open = OPEN.get();
 
     private final CacheStore store;
     private final CommitDeadline deadline;
@@ -37,10 +44,12 @@ final class CacheTransaction implements TransactionSynchronization {
 
     private final CompletableFuture<Void> completed = new CompletableFuture<>();
     private boolean isCleared;
+    private ChangeMarkers.Start start;
 
     private CacheTransaction(CacheStore store) {
         this.store = store;
         deadline = CommitDeadline.current(store.requestLimit);
+        open.incrementAndGet();
     }
 
     /** Returns the changes of the active transaction. */
@@ -49,8 +58,20 @@ final class CacheTransaction implements TransactionSynchronization {
                 CacheTransaction.class, found -> found.store == store, () -> new CacheTransaction(store));
     }
 
-    boolean isReadOnly() {
+    /** Like {@link #current}, but may return null if the thread's transactions have changed and loaded nothing. */
+    static CacheTransaction ifUsed(CacheStore store) {
+        return OPEN.get().get() == 0 ? null : current(store);
+    }
+
+    static boolean isReadOnly() {
         return TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+    }
+
+    /** Fixes the point after which the changes of others turn this transaction's puts into evictions. */
+    void beforePut() {
+        if (start == null) {
+            start = store.start();
+        }
     }
 
     /** Tests whether this transaction has written or evicted the key, and must therefore ignore the entry in the cluster. */
@@ -71,6 +92,9 @@ final class CacheTransaction implements TransactionSynchronization {
 
     /** Records a write, or an eviction if the content is null. */
     void write(CacheKey key, Content content) {
+        if (content != null) {
+            beforePut();
+        }
         unshared.remove(key.slot());
         changes.put(key.slot(), new Change(key, content, null));
     }
@@ -141,6 +165,7 @@ final class CacheTransaction implements TransactionSynchronization {
         if (status != STATUS_ROLLED_BACK) {
             apply();
         }
+        open.decrementAndGet();
         completed.complete(null);
     }
 
@@ -165,7 +190,7 @@ final class CacheTransaction implements TransactionSynchronization {
 
     private void apply(Change change) {
         if (change.version() == null) {
-            store.write(change.key(), change.content());
+            store.write(change.key(), change.content(), start);
         } else {
             store.replace(change.key(), change.version(), change.content());
         }

@@ -28,6 +28,9 @@ final class HoldfastCache implements Cache {
     /** Whether this is the view for one call of a {@code @Cacheable} method, whose put stores the result of its miss. */
     private final boolean isForLoad;
 
+    /** The start of the call if this is the view for a {@code @CachePut} method outside a transaction; otherwise null. */
+    private final ChangeMarkers.Start start;
+
     /** The version that the result of the miss must replace; null if it must not be shared. */
     private volatile Long reserved;
 
@@ -39,16 +42,18 @@ final class HoldfastCache implements Cache {
         loads = new CacheLoads(store, executors);
         valueType = ResolvableType.NONE;
         isForLoad = false;
+        start = null;
     }
 
-    private HoldfastCache(HoldfastCache cache, ResolvableType valueType) {
+    private HoldfastCache(HoldfastCache cache, ResolvableType valueType, ChangeMarkers.Start start) {
         name = cache.name;
         store = cache.store;
         executors = cache.executors;
         writes = cache.writes;
         loads = cache.loads;
         this.valueType = valueType;
-        isForLoad = true;
+        this.start = start;
+        isForLoad = start == null;
     }
 
     /**
@@ -56,7 +61,25 @@ final class HoldfastCache implements Cache {
      * effect if the key has changed since the lookup.
      */
     HoldfastCache forLoad(ResolvableType type) {
-        return new HoldfastCache(this, type);
+        return new HoldfastCache(this, type, null);
+    }
+
+    /**
+     * Returns the cache for a put that follows a method. The put evicts if another thread has changed its key meanwhile.
+     *
+     * @param mayHit whether a hit may replace the call, which must then cost no further request
+     */
+    HoldfastCache forPut(boolean mayHit) {
+        if (executors.isNonBlockingThread()) {
+            return this;
+        }
+        if (!Transactions.isActive()) {
+            return new HoldfastCache(this, valueType, mayHit ? ChangeMarkers.Start.unknown() : store.start());
+        }
+        if (!mayHit) {
+            transaction().beforePut();
+        }
+        return this;
     }
 
     @Override
@@ -72,7 +95,7 @@ final class HoldfastCache implements Cache {
     @Override
     public ValueWrapper get(Object key) {
         var cacheKey = afterQueuedWrites(CacheKey.of(key));
-        var transaction = transaction();
+        var transaction = usedTransaction();
         if (transaction == null || !transaction.hasChanged(cacheKey)) {
             return read(cacheKey, transaction, EarlierReads::startNanos);
         }
@@ -110,7 +133,7 @@ final class HoldfastCache implements Cache {
         Supplier<Object> withoutLease = () -> loads.getWithoutLease(
                 cacheKey,
                 () -> store.format.decode(
-                        cacheKey, fresh(cacheKey, store.getIncludingStale(cacheKey), transaction()), valueType),
+                        cacheKey, fresh(cacheKey, store.getIncludingStale(cacheKey), usedTransaction()), valueType),
                 () -> getOrLoad(key, unchecked),
                 () -> Transactions.isActive()
                         ? transaction().filled(cacheKey)
@@ -192,10 +215,10 @@ final class HoldfastCache implements Cache {
             transaction.write(afterQueuedWrites(key), content);
         } else if (executors.isNonBlockingThread()) {
             var queued = writes.isFull() ? null : content;
-            writes.add(key.slot(), () -> store.write(key, queued));
+            writes.add(key.slot(), () -> store.write(key, queued, start));
         } else {
             afterQueuedWrites(key);
-            executors.runBlocking(() -> store.write(key, content));
+            executors.runBlocking(() -> store.write(key, content, start));
         }
     }
 
@@ -234,7 +257,7 @@ final class HoldfastCache implements Cache {
             var previous = store.get(cacheKey).map(CacheEntry::value).orElse(null);
             return store.format.decode(cacheKey, previous, ResolvableType.NONE) != null;
         } finally {
-            store.write(cacheKey, null); // also without an entry, to cancel a load in progress
+            store.write(cacheKey, null, null); // also without an entry, to cancel a load in progress
         }
     }
 
@@ -272,12 +295,16 @@ final class HoldfastCache implements Cache {
         return Transactions.isActive() ? CacheTransaction.current(store) : null;
     }
 
+    private CacheTransaction usedTransaction() {
+        return Transactions.isActive() ? CacheTransaction.ifUsed(store) : null;
+    }
+
     private boolean isInReadWriteTransaction() {
-        return Transactions.isActive() && !transaction().isReadOnly();
+        return Transactions.isActive() && !CacheTransaction.isReadOnly();
     }
 
     private boolean isChangedInTransaction(CacheKey key) {
-        var transaction = transaction();
+        var transaction = usedTransaction();
         return transaction != null && transaction.hasChanged(key);
     }
 
@@ -291,8 +318,8 @@ final class HoldfastCache implements Cache {
         if (hit == null && isForLoad && (entry.isPresent() || placeholder.isPresent())) {
             long version = entry.isPresent() ? entry.get().version() : placeholder.getAsLong();
             reserved = store.mayCache(key, readNanos.get()) ? version : null;
-            if (reserved == null && transaction != null) {
-                transaction.reserveUnshared(key, version);
+            if (reserved == null && Transactions.isActive()) {
+                transaction().reserveUnshared(key, version);
             }
         }
         return hit;

@@ -76,6 +76,37 @@ abstract class CacheTransactionContract {
     }
 
     @Test
+    void putThatALaterCommitHasOvertakenEvicts() {
+        commit(() -> {
+            cache.put("a", "older");
+            cache.put("b", "undisputed");
+            elsewhere(() -> template.execute(_ -> {
+                observer.put("a", "newer");
+                return "done";
+            }));
+        });
+        assertThat(observed("a")).isNull();
+        assertThat(observed("b")).isEqualTo("undisputed");
+    }
+
+    @Test
+    void putAfterTheTransactionsOwnClearIsKept() {
+        commit(() -> {
+            cache.clear();
+            cache.put("a", "new");
+        });
+        assertThat(observed("a")).isEqualTo("new");
+    }
+
+    @Test
+    void hitRegistersNoSynchronization() {
+        commit(() -> {
+            assertThat(cache.get("a", String.class)).isEqualTo(cache.get("a", () -> "loaded"));
+            assertThat(TransactionSynchronizationManager.getSynchronizations()).isEmpty();
+        });
+    }
+
+    @Test
     void rollbackDiscardsPutsAndLoadedValues() {
         rollBack(() -> {
             cache.put("a", "uncommitted");

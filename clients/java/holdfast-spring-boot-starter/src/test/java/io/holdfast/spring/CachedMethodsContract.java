@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.client.Holdfast;
+import io.holdfast.client.SharedCache;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -152,6 +153,24 @@ abstract class CachedMethodsContract {
             return id == null ? null : new Person(id, "Ann");
         }
 
+        @CachePut(cacheNames = "main", key = "#result.id")
+        public Person saving(Person person, Runnable afterCommit) {
+            afterCommit.run();
+            return person;
+        }
+
+        @CachePut(cacheNames = "main", key = "#p0.id", cacheManager = "cacheManager", unless = "#result.name == ''")
+        public Person savingByManager(Person person, Runnable afterCommit) {
+            afterCommit.run();
+            return person;
+        }
+
+        @Cacheable(cacheNames = "main", key = "#p0", condition = "!#p1")
+        @CachePut(cacheNames = "main", key = "#p0", condition = "#p1")
+        public Long refreshable(String key, boolean isRefresh) {
+            return calls.incrementAndGet();
+        }
+
         @CacheEvict(cacheNames = "main", key = "#p0")
         public void evict(String key) {}
 
@@ -241,6 +260,49 @@ abstract class CachedMethodsContract {
         assertThat(methods.several("a", 1, 2)).isEqualTo(5).isEqualTo(methods.several("a", 1, 2));
         assertThat(methods.several("a", 1)).isEqualTo(6);
         assertThat(main.get("a").get()).isEqualTo(1L);
+    }
+
+    private static Runnable elsewhere(Runnable work) {
+        return () ->
+                CompletableFuture.runAsync(work, Thread::startVirtualThread).join();
+    }
+
+    @Test
+    void putThatAnotherChangeHasOvertakenEvicts() {
+        var older = new Person(1L, "older");
+        for (var change : List.<Runnable>of(
+                () -> methods.saving(new Person(1L, "newer"), () -> {}),
+                () -> main.put(1L, "newer"),
+                () -> main.evict(1L),
+                main::clear)) {
+            methods.saving(older, elsewhere(change));
+            assertThat(main.get(1L)).isNull();
+            methods.savingByManager(older, elsewhere(change));
+            assertThat(main.get(1L)).isNull();
+        }
+    }
+
+    @Test
+    void putIsKeptAfterEarlierChangesReadsOwnChangesAndThoseOfOtherKeys() {
+        for (var harmless : List.of(
+                elsewhere(() -> main.get(1L, () -> "loaded")),
+                elsewhere(() -> main.evict(2L)),
+                () -> main.evict(1L),
+                main::clear)) {
+            elsewhere(() -> main.evict(1L)).run();
+            var person = methods.savingByManager(new Person(1L, "Ann"), harmless);
+            methods.savingByManager(new Person(1L, ""), () -> {});
+            assertThat(main.get(1L, Person.class)).isEqualTo(person);
+        }
+    }
+
+    @Test
+    void hitOfAMethodThatCanAlsoPutWritesNothing() {
+        long loaded = methods.refreshable("a", false);
+        assertThat(methods.refreshable("a", false)).isEqualTo(loaded);
+        assertThat(((SharedCache) main.getNativeCache()).view("")).containsOnlyKeys("a");
+        long refreshed = methods.refreshable("a", true);
+        assertThat(methods.refreshable("a", false)).isEqualTo(refreshed).isNotEqualTo(loaded);
     }
 
     @Test

@@ -250,7 +250,7 @@ class HoldfastCacheTest {
 
         assertThat(((Cache.ValueWrapper) read.join()).get()).isEqualTo("last");
         assertThat(node.calls)
-                .filteredOn(call -> !call.target().contains("evicted"))
+                .filteredOn(call -> !call.target().contains("%23")) // markers
                 .extracting(FakeNode.Call::method)
                 .endsWith("PUT", "DELETE", "POST", "PUT", "GET");
     }
