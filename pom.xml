@@ -35,6 +35,7 @@
         <rocksdb.version>11.14.0</rocksdb.version>
         <archunit.version>1.5.1</archunit.version>
         <kubernetes-client.version>27.0.1</kubernetes-client.version>
+        <playwright.version>1.64.0</playwright.version>
 
         <!-- Build tools. -->
         <spotless.version>3.12.0</spotless.version>
@@ -219,6 +220,19 @@
             <artifactId>archunit</artifactId>
             <version>${archunit.version}</version>
             <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>com.microsoft.playwright</groupId>
+            <artifactId>playwright</artifactId>
+            <version>${playwright.version}</version>
+            <scope>test</scope>
+            <exclusions>
+                <!-- 200 MB of Node.js for five platforms; the tests use the installed one. -->
+                <exclusion>
+                    <groupId>com.microsoft.playwright</groupId>
+                    <artifactId>driver-bundle</artifactId>
+                </exclusion>
+            </exclusions>
         </dependency>
         <!-- The Java client that GeneratedClientsIT generates uses Jackson 2. -->
         <dependency>
