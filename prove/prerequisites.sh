@@ -11,7 +11,10 @@ remedy_if_missing() {
     redis) is_installed redis-server || echo "install Redis: apt install redis-server" ;;
     openssl | curl | npm) is_installed "$1" || echo "install $1: apt install $1" ;;
     faketime) compgen -G '/usr/lib/*-linux-gnu/faketime/libfaketimeMT.so.1' >/dev/null || echo "install libfaketime: apt install faketime" ;;
-    browser) is_installed chromium || is_installed chromium-browser || is_installed google-chrome || echo "install Chromium: apt install chromium" ;;
+    browser)
+      is_installed chromium || is_installed chromium-browser || is_installed google-chrome || echo "install Chromium: apt install chromium"
+      is_installed node || echo "install Node.js 26"
+      ;;
     powershell) is_installed pwsh || echo "install PowerShell 7, so that pwsh is on the PATH" ;;
     root) [ "$(id -u)" = 0 ] || echo "run as root, which may mount file systems" ;;
     powercuts)

@@ -1,9 +1,11 @@
 package io.holdfast.api;
 
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.fixture.Browser;
+import com.microsoft.playwright.Page;
 import io.holdfast.fixture.ConsolePage;
+import io.holdfast.fixture.InBrowser;
 import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.Tool;
 import io.holdfast.harness.CustomizedCluster;
@@ -165,7 +167,8 @@ class CustomizedClusterIT {
     }
 
     @Test
-    void consoleLinksToSwaggerUiWhichSendsAMessage(@TempDir Path profile) throws Exception {
+    @InBrowser
+    void consoleLinksToSwaggerUiWhichSendsAMessage(Page page) {
         var url = cluster.url(cluster.follower());
         cluster.send("n1", "PUT", "/api/v1/queues/jobs", "{}");
         assertThat(cluster.send(cluster.follower(), "GET", "/spec", "")
@@ -173,30 +176,23 @@ class CustomizedClusterIT {
                         .at("/servers/0/url")
                         .asString())
                 .isEqualTo("/hf");
-        try (var browser = Browser.startIfInstalled(profile)) {
-            var page = new ConsolePage(browser, url);
-            page.open("queues/jobs", "This cluster requires an API key");
-            page.fill("key", CustomizedCluster.ADMIN_KEY);
-            page.click("Sign in");
-            page.await("Acknowledged");
-            page.open("help", "Swagger UI");
-            var swaggerUi = page.run("return labelled('Swagger UI').href;").asString();
+        var console = new ConsolePage(page, url);
+        console.open("queues/jobs", "This cluster requires an API key");
+        console.signIn(CustomizedCluster.ADMIN_KEY);
+        console.await("Acknowledged");
+        console.open("help");
 
-            browser.open(swaggerUi + "#/Queues/sendMessage");
-            page.await("Try it out", "Holdfast-Priority");
-            page.run(
-                    "Object.keys(ui.specSelectors.securityDefinitions().toJS()).forEach(scheme => ui.preauthorizeApiKey(scheme, '%s'));"
-                            .formatted(CustomizedCluster.ADMIN_KEY));
-            page.click("Try it out");
-            var isInView = page.run("""
-                    await until(() => labelled('Execute') && document.querySelector('.body-param__text')?.value);
-                    document.querySelector('.try-out__btn').scrollIntoView();
-                    return labelled('Execute').getBoundingClientRect().bottom <= innerHeight;""");
-            assertThat(isInView.asBoolean()).isTrue();
-            assertThat(page.run("return document.body.innerText;").asString())
-                    .doesNotContain("Alternative to Holdfast-Group");
-            page.click("Execute");
-            page.await("location: /hf/api/v1/queues/jobs/messages/");
-        }
+        page.navigate(console.control("Swagger UI").evaluate("link => link.href") + "#/Queues/sendMessage");
+        console.await("Try it out", "Holdfast-Priority");
+        page.evaluate("""
+                key => Object.keys(ui.specSelectors.securityDefinitions().toJS())
+                  .forEach(scheme => ui.preauthorizeApiKey(scheme, key))""", CustomizedCluster.ADMIN_KEY);
+        console.click("Try it out");
+        assertThat(page.locator(".body-param__text")).not().isEmpty();
+        page.locator(".try-out__btn").first().evaluate("button => button.scrollIntoView()");
+        assertThat(console.control("Execute")).isInViewport();
+        console.awaitAbsent("Alternative to Holdfast-Group");
+        console.click("Execute");
+        console.await("location: /hf/api/v1/queues/jobs/messages/");
     }
 }

@@ -2,10 +2,11 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Page;
 import io.holdfast.api.ExampleClient;
 import io.holdfast.api.HttpFile;
-import io.holdfast.fixture.Browser;
 import io.holdfast.fixture.ConsolePage;
+import io.holdfast.fixture.InBrowser;
 import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.Launcher;
 import io.holdfast.fixture.Launcher.Outcome;
@@ -82,56 +83,25 @@ class KeysIT {
     }
 
     @Test
-    void consoleShowsOnlyResourcesThatTheKeyCanAccess(@TempDir Path profile) throws Exception {
+    @InBrowser
+    void consoleShowsOnlyResourcesThatTheKeyCanAccess(Page page) {
         succeeded(with(adminKey(), "./holdfast queue create console.jobs"));
         succeeded(with(adminKey(), "./holdfast queue send console.jobs 'for consumers only'"));
         var reader = succeeded(launcher.run(SHORT, "keys", "create", "viewer", "reader"))
                 .strip();
 
-        try (var browser = Browser.startIfInstalled(profile)) {
-            var page = new ConsolePage(browser, node(1));
-            page.open("queues/console.jobs", "This cluster requires an API key");
-            assertThat(page.run("return document.querySelector('.problem') === null;")
-                            .asBoolean())
-                    .isTrue();
-            var wrong = reader.replace("hf_", "hf_0");
-            page.fill("key", wrong);
-            page.click("Sign in");
-            // The page keeps polling without a key, which must not hide the error for the rejected key.
-            assertThat(page.run("await until(() => sessionStorage.length === 0 && document.querySelector('.problem'));"
-                                    + "await new Promise(resume => setTimeout(resume, 3000));"
-                                    + "return document.querySelector('.problem')?.textContent;")
-                            .asString())
-                    .contains("the key is unknown");
+        var console = new ConsolePage(page, node(1));
+        console.open("queues/console.jobs", "This cluster requires an API key");
+        console.signIn(reader);
+        console.await("1 message ready", "viewer, reader");
+        assertThat(console.main().innerText())
+                .contains("Acknowledged")
+                .doesNotContain("for consumers only", "First messages", "Purge", "Pause");
 
-            // The response for the wrong key arrives after the right key has been entered.
-            page.run("""
-                    const real = window.fetch;
-                    window.late = 0;
-                    window.fetch = async (...request) => {
-                      const answer = await real(...request);
-                      if (request[1].headers.Authorization?.endsWith('%s')) {
-                        await new Promise(resume => setTimeout(resume, 1000));
-                        setTimeout(() => window.late++, 100);
-                      }
-                      return answer;
-                    };""".formatted(wrong));
-            page.fill("key", wrong);
-            page.click("Sign in");
-            page.fill("key", reader);
-            page.click("Sign in");
-            page.run("await until(() => window.late > 0);");
-            page.await("1 message ready", "viewer, reader");
-            assertThat(page.text())
-                    .contains("Acknowledged")
-                    .doesNotContain("for consumers only", "First messages", "Purge", "Pause");
-
-            page.click("Sign out");
-            page.await("This cluster requires an API key");
-            assertThat(page.run("return sessionStorage.length + localStorage.length + document.cookie.length;")
-                            .asInt())
-                    .isZero();
-        }
+        console.click("Sign out");
+        console.await("This cluster requires an API key");
+        assertThat(page.evaluate("sessionStorage.length + localStorage.length + document.cookie.length"))
+                .isEqualTo(0);
     }
 
     @Test

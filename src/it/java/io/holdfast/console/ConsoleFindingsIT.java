@@ -1,218 +1,146 @@
 package io.holdfast.console;
 
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.fixture.Browser;
-import io.holdfast.fixture.ConsolePage;
-import io.holdfast.fixture.Lane;
-import io.holdfast.fixture.Launcher;
+import com.microsoft.playwright.Route;
+import io.holdfast.fixture.NodeApi;
+import io.holdfast.fixture.ResponseGate;
+import io.holdfast.fixture.SecuredNode;
 import io.holdfast.fixture.SharedCluster;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Tests how the console presents the diagnosis, on a node that requires keys. Responses that this node cannot give,
- * such as those of other releases, are substituted in the browser.
+ * Tests how the console presents the diagnosis. Responses that this node cannot give, such as those of other releases,
+ * are substituted in the browser.
  */
-@DisabledOnOs(OS.WINDOWS)
-@Tag(Lane.INTERFACES)
-class ConsoleFindingsIT {
+class ConsoleFindingsIT extends SecuredConsoleScenario {
 
+    private static final String DIAGNOSIS = "/cluster/diagnosis";
     private static final String WELL = "Nothing needs attention.";
     private static final String UNAVAILABLE = "The diagnosis is unavailable.";
-    private static final String EMPTY_REPORT = "Response.json({status: 'ok', missing: [], findings: [], omitted: {}})";
-
-    /** Functions that use the key of the page. */
-    private static final String API = """
-            const {call, key, path} = await import('./api.js');
-            const post = (to, body) => call('POST', to, {body});
-            const create = queue => call('PUT', path`/queues/${queue}`, {body: {}});
-            const deadLetter = async queue => {
-              const of = path`/queues/${queue}`;
-              await post(`${of}/messages`, {});
-              const {messages: [{receipt}]} = await post(`${of}/receive`, {wait: '20s'});
-              await post(`${of}/receipts/${receipt}/dead`, {});
-            };
-            """;
-
-    @TempDir
-    private static Path home;
-
-    @TempDir
-    private static Path profile;
-
-    private static Browser browser;
-    private static Launcher launcher;
-    private static ConsolePage page;
-    private static String adminKey;
-
-    @BeforeAll
-    static void start() throws Exception {
-        browser = Browser.startIfInstalled(profile);
-        launcher = new Launcher(home);
-        launcher.embedNodes();
-        launcher.useLongTimeouts();
-        launcher.set("HOLDFAST_SECURITY_AUTHENTICATION", "required");
-        var up = launcher.run(SharedCluster.COMMAND_LIMIT, "up", "--nodes", "1");
-        assertThat(up.exitCode()).as(up.output()).isZero();
-        adminKey = Files.readString(home.resolve(".holdfast/admin-key")).strip();
-        page = new ConsolePage(browser, "http://127.0.0.1:" + launcher.httpPort(1));
-    }
-
-    @AfterAll
-    static void end() {
-        if (browser != null) {
-            browser.close();
-        }
-        if (launcher != null) {
-            launcher.run(SharedCluster.COMMAND_LIMIT, "down");
-        }
-    }
+    private static final String EMPTY_REPORT = "{status: 'ok', missing: [], findings: [], omitted: {}}";
 
     @BeforeEach
-    void openAsAdministrator() {
-        browser.reset();
-        page.open("help");
-        useKey(adminKey);
-    }
-
-    @AfterEach
-    void deleteQueues() {
-        useKey(adminKey);
-        page.run(
-                API
-                        + "for (const {queue} of (await call('GET', '/queues')).queues) await call('DELETE', path`/queues/${queue}`);");
+    void signInAsAdministrator() {
+        signIn(adminKey());
     }
 
     @Test
     void namesStayTextInThePageInLinksAndInCommands() {
         var queue = "-<b>it's</b> \"$(touch expanded)\" #?%41";
         var group = "-<img src=x>  `touch expanded` 'a'&b=!c";
-        var names = "const queue = %s, group = %s;".formatted(json(queue), json(group));
-        page.run(API + names + """
-                await create(queue);
-                await post(path`/queues/${queue}/messages` + `?group=${encodeURIComponent(group)}`, {});
-                await post(path`/queues/${queue}/pause`, {group});""");
+        var path = "/queues/" + encode(queue);
+        api.put(path, "{}");
+        api.post(path + "/messages?group=" + encode(group), "{}");
+        api.post(path + "/pause", Map.of("group", group));
 
-        page.open("cluster", "The group %s of the queue %s is paused".formatted(group, queue));
-        assertThat(strings("main b, main img")).isEmpty();
-        var command = strings("[data-code=queue-paused] .command").getFirst();
-        assertThat(command).startsWith("holdfast --url http://127.0.0.1:");
-        page.clickInFinding(queue, "Show the group");
-        page.await("Browse messages");
-        assertThat(strings("h1")).containsExactly(queue);
-        assertThat(page.run("return document.querySelector('[name=group]').value;")
-                        .asString())
-                .isEqualTo(group);
+        console.open("cluster", "The group %s of the queue %s is paused".formatted(group, queue));
+        assertThat(page.locator("main b, main img")).hasCount(0);
+        var command = page.locator("[data-code=queue-paused] .command").first().textContent();
+        assertThat(command).startsWith("holdfast --url " + console.origin());
+        console.click(console.finding(queue), "Show the group");
+        assertThat(page.locator("h1")).hasText(queue);
+        assertThat(console.field("group")).hasValue(group);
 
-        var pasted = launcher.shell(SharedCluster.COMMAND_LIMIT, "HOLDFAST_KEY=" + adminKey + " ./" + command);
+        var pasted = SecuredNode.shared().launcher().shell(
+                SharedCluster.COMMAND_LIMIT, "HOLDFAST_KEY=" + adminKey() + " ./" + command + " && test ! -e expanded");
 
         assertThat(pasted.exitCode()).as(pasted.output()).isZero();
-        assertThat(home.resolve("expanded")).doesNotExist();
-        assertThat(page.run(API + names + "return (await call('GET', path`/queues/${queue}/stats`)).pausedGroups;")
-                        .asInt(-1))
-                .isZero();
+        assertThat(api.get(path + "/stats").path("pausedGroups").asInt(-1)).isZero();
     }
 
     @Test
     void resumeButtonResumesOnlyItsGroup() {
-        page.run(API + """
-                await create('hooks');
-                for (const group of ['acme', 'zeta']) await post('/queues/hooks/pause', {group});""");
-        page.open("cluster", "The group acme", "The group zeta");
+        api.put("/queues/hooks", "{}");
+        List.of("acme", "zeta").forEach(group -> api.post("/queues/hooks/pause", Map.of("group", group)));
+        console.open("cluster", "The group acme", "The group zeta");
 
-        page.clickInFinding("The group zeta", "Resume");
-        page.click("Resume");
+        console.click(console.finding("The group zeta"), "Resume");
+        console.submit(Map.of(), "Resume", "zeta in hooks was resumed.");
 
-        page.await("zeta in hooks was resumed.");
-        page.run("await until(() => seen().includes('The group acme') && !seen().includes('The group zeta'));");
+        console.awaitAbsent("The group zeta");
+        console.await("The group acme");
     }
 
     @Test
     void omittedFindingsAreCountedAndTheirRowsKeepTheirFigures() {
-        page.run(API + "for (const queue of 'abcdefg') { await create(queue); await deadLetter(queue); }");
-        page.open("cluster", "2 more findings: dead letters.");
-        assertThat(strings("[data-code=dead-letters]")).hasSize(5);
+        List.of("a", "b", "c", "d", "e", "f", "g").forEach(this::createWithDeadLetter);
+        console.open("cluster", "2 more findings: dead letters.");
+        assertThat(page.locator("[data-code=dead-letters]")).hasCount(5);
 
-        page.clickInFinding("2 more findings", "Show queues by dead letters");
+        console.click(console.finding("2 more findings"), "Show queues by dead letters");
 
-        page.await("All queues");
-        assertThat(strings("[aria-sort=descending]")).containsExactly("Dead");
-        assertThat(strings("td[data-head=Dead]")).hasSize(7).containsOnly("1");
-        assertThat(strings("td .marked")).hasSize(5).allMatch(mark -> mark.endsWith("dead letters"));
+        assertThat(page.locator("[aria-sort=descending]")).hasText("Dead");
+        assertThat(page.locator("td[data-head=Dead]").allTextContents()).hasSize(7).containsOnly("1");
+        assertThat(page.locator("td .marked").allTextContents()).hasSize(5).allMatch(mark -> mark.endsWith("dead letters"));
     }
 
     @Test
     void restrictedKeyGetsOnlyItsFindingsAndNoActions() {
-        var token = page.run(API + """
-                for (const queue of ['billing.jobs', 'payroll.jobs']) {
-                  await create(queue);
-                  await deadLetter(queue);
-                  await post(`/queues/${queue}/pause`, {});
-                }
-                return (await post('/keys', {principal: 'billing', role: 'reader', rules: ['queue:billing.']})).token;""").asString();
-        page.open("cluster", "The queue payroll.jobs has 1 dead letter.", "The queue payroll.jobs is paused");
+        for (var queue : List.of("billing.jobs", "payroll.jobs")) {
+            createWithDeadLetter(queue);
+            api.post("/queues/" + queue + "/pause", "{}");
+        }
+        console.open("cluster", "The queue payroll.jobs has 1 dead letter.", "The queue payroll.jobs is paused");
 
-        page.click("Sign out");
-        page.fill("key", token);
-        delayDiagnosis();
-        page.click("Sign in");
-        page.await("billing, reader", "Raft groups");
-        assertThat(page.text()).doesNotContain("payroll");
-        page.run("proceed();");
+        console.click("Sign out");
+        console.await("This cluster requires an API key");
+        var gate = new ResponseGate(page, "GET", DIAGNOSIS);
+        console.signIn(createKey("billing", "reader", "queue:billing."));
+        console.await("billing, reader", "Raft groups");
+        assertThat(console.main().innerText()).doesNotContain("payroll");
+        gate.deliver();
 
-        page.await("The queue billing.jobs has 1 dead letter.", "The queue billing.jobs is paused");
-        assertThat(page.text()).doesNotContain("payroll", UNAVAILABLE);
-        assertThat(strings(".findings button")).isEmpty();
-        page.clickInFinding("billing.jobs", "Show the dead letters");
-        page.await("1 dead", "The reasons are shown to keys that may write");
+        console.await("The queue billing.jobs has 1 dead letter.", "The queue billing.jobs is paused");
+        assertThat(console.main().innerText()).doesNotContain("payroll", UNAVAILABLE);
+        assertThat(page.locator(".findings button")).hasCount(0);
+        console.click(console.finding("billing.jobs"), "Show the dead letters");
+        console.await("1 dead", "The reasons are shown to keys that may write");
     }
 
     @Test
     void linksLeadOnlyToPagesThatTheKeyMayUse() {
-        substituteFindings("""
-                finding('group-saturated', {kind: 'raft-group', name: 'data-0'}), finding('limit-near', {kind: 'limit', name: 'sessions'}),
-                finding('deadlocks', {kind: 'cluster', name: ''}), finding('key-expiring', {kind: 'keys', name: ''}),
-                finding('write-back-stalled', {kind: 'cache', name: 'a/b'}), finding('schedule-late', {kind: 'queue', name: 'q', schedule: 'a?b'})""");
-        var links = "return [...document.querySelectorAll('.findings a')].map(link => link.hash).join(' ');";
-        page.open("cluster", "About key-expiring");
-        assertThat(page.run(links).asString())
-                .isEqualTo("#/load #/capacity #/waits #/keys #/caches/a%2Fb #/schedules/q/a%3Fb");
+        substituteFindings(
+                finding("group-saturated", "kind: 'raft-group', name: 'data-0'"),
+                finding("limit-near", "kind: 'limit', name: 'sessions'"),
+                finding("deadlocks", "kind: 'cluster', name: ''"),
+                finding("key-expiring", "kind: 'keys', name: ''"),
+                finding("write-back-stalled", "kind: 'cache', name: 'a/b'"),
+                finding("schedule-late", "kind: 'queue', name: 'q', schedule: 'a?b'"));
+        console.open("cluster", "About key-expiring");
+        assertThat(linksOfFindings()).isEqualTo("#/load #/capacity #/waits #/keys #/caches/a%2Fb #/schedules/q/a%3Fb");
 
-        useKey(page.run(API
-                        + "return (await post('/keys', {principal: 'p', role: 'reader', rules: ['queue:q']})).token;")
-                .asString());
+        console.click("Sign out");
+        console.signIn(createKey("p", "reader", "queue:q"));
 
-        page.await("p, reader", "About key-expiring");
-        assertThat(page.run(links).asString()).isEqualTo("#/schedules/q/a%3Fb");
+        console.await("p, reader", "About key-expiring");
+        assertThat(linksOfFindings()).isEqualTo("#/schedules/q/a%3Fb");
+    }
+
+    private Object linksOfFindings() {
+        return page.locator(".findings a").evaluateAll("links => links.map(link => link.hash).join(' ')");
     }
 
     @Test
     void findingsMarkOnlyTheRowsOfTheirSubjects() {
-        page.run(API + """
-                await create('q');
-                for (const name of ['one', 'two']) {
-                  await call('PUT', `/caches/${name}`, {body: {}});
-                  await call('PUT', `/queues/q/schedules/${name}`, {body: {cron: '@yearly', message: {text: 'x'}}});
-                  await post(`/queues/q/messages?group=${name}`, {});
-                }""");
-        substituteFindings("""
-                finding('disk-low', {kind: 'node', name: 'n1'}), finding('leader-changes', {kind: 'raft-group', name: 'coordination'}),
-                finding('write-back-stalled', {kind: 'cache', name: 'one'}), finding('limit-near', {kind: 'topic', name: 'two'}),
-                finding('schedule-late', {kind: 'queue', name: 'q', schedule: 'one'}),
-                finding('message-group-stuck', {kind: 'queue', name: 'q', group: 'two'})""");
+        api.put("/queues/q", "{}");
+        for (var name : List.of("one", "two")) {
+            api.put("/caches/" + name, "{}");
+            api.put("/queues/q/schedules/" + name, "{cron: '@yearly', message: {text: 'x'}}");
+            api.post("/queues/q/messages?group=" + name, "{}");
+        }
+        substituteFindings(
+                finding("disk-low", "kind: 'node', name: 'n1'"),
+                finding("leader-changes", "kind: 'raft-group', name: 'coordination'"),
+                finding("write-back-stalled", "kind: 'cache', name: 'one'"),
+                finding("limit-near", "kind: 'topic', name: 'two'"),
+                finding("schedule-late", "kind: 'queue', name: 'q', schedule: 'one'"),
+                finding("message-group-stuck", "kind: 'queue', name: 'q', group: 'two'"));
 
         assertThat(marksOn("cluster")).containsExactly("n1: disk low", "coordination: leader changes");
         assertThat(marksOn("caches")).containsExactly("one: write back stalled");
@@ -221,105 +149,91 @@ class ConsoleFindingsIT {
         assertThat(marksOn("schedules")).containsExactly("q: schedule late");
     }
 
+    /** The first cell of each marked row, with the mark. */
+    private List<Object> marksOn(String path) {
+        console.open(path);
+        var marks = page.locator(".marked");
+        marks.first().waitFor();
+        return marks.all().stream()
+                .map(mark -> mark.evaluate(
+                        "mark => `${mark.closest('tr').cells[0].firstChild.textContent}: ${mark.textContent.slice(2)}`"))
+                .toList();
+    }
+
     @Test
     void reportOfALaterVersionIsShown() {
         substitute("""
-                Response.json({status: 'fatal', missing: ['n7', 'n8'], omitted: {constructor: 3, 'only-counted': 1}, findings: [
+                {status: 'fatal', missing: ['n7', 'n8'], omitted: {constructor: 3, 'only-counted': 1}, findings: [
                   {code: 'constructor', severity: 'fatal', subject: {kind: 'stream', name: 's'}, sinceMillis: 125000,
-                   summary: 'The stream s has stopped.', remedy: 'Start it.', command: ['stream', 'start', '', '=s'], docs: 'streams.md#stopped'}]})""");
+                   summary: 'The stream s has stopped.', remedy: 'Start it.', command: ['stream', 'start', '', '=s'],
+                   docs: 'streams.md#stopped'}]}""");
 
-        page.open(
+        console.open(
                 "cluster",
                 "Fatal",
                 "for 2 min 5 s",
                 "The stream s has stopped.",
                 "Start it.",
-                "holdfast --url http://127.0.0.1:" + launcher.httpPort(1) + " stream start '' '=s'",
+                "holdfast --url " + console.origin() + " stream start '' '=s'",
                 "streams.md#stopped",
                 "3 more findings: constructor.",
                 "1 more finding: only counted.",
                 "The findings of n7, n8 are missing.");
 
-        assertThat(page.text()).doesNotContain(WELL);
-        assertThat(strings(".findings a")).isEmpty();
+        assertThat(console.main().innerText()).doesNotContain(WELL);
+        assertThat(page.locator(".findings a")).hasCount(0);
     }
 
     @Test
     void failedDiagnosisIsNeverShownAsHealthy() {
         substitute(EMPTY_REPORT);
-        page.open("cluster", WELL);
+        console.open("cluster", WELL);
 
-        for (var failure : List.of(
-                List.of("Response.json({}, {status: 500})", "The node returned 500."),
-                List.of("new Response('<html>')", "The response is not a diagnosis."),
-                List.of("Promise.reject(new TypeError())", "This node is not responding."))) {
-            substitute(failure.getFirst());
-            page.await(UNAVAILABLE, failure.getLast());
-            assertThat(page.text()).contains("Raft groups").doesNotContain(WELL);
-        }
-        page.open("queues", "All queues", UNAVAILABLE);
+        assertUnavailable(route -> route.fulfill(new Route.FulfillOptions().setStatus(500).setBody("{}")), "The node returned 500.");
+        assertUnavailable(route -> route.fulfill(new Route.FulfillOptions().setBody("<html>")), "The response is not a diagnosis.");
+        assertUnavailable(Route::abort, "This node is not responding.");
+        console.click("queues");
+        console.await("All queues", UNAVAILABLE);
 
         substitute(EMPTY_REPORT);
-        page.open("cluster", WELL);
-        assertThat(page.text()).doesNotContain(UNAVAILABLE);
+        console.click("overview");
+        console.await(WELL);
+        assertThat(console.main().innerText()).doesNotContain(UNAVAILABLE);
+    }
+
+    private void assertUnavailable(Consumer<Route> failure, String cause) {
+        page.route("**" + DIAGNOSIS, failure);
+        console.await(UNAVAILABLE, cause);
+        assertThat(console.main().innerText()).contains("Raft groups").doesNotContain(WELL);
     }
 
     @Test
     void firstPageDoesNotWaitForASlowDiagnosis() {
-        delayDiagnosis();
+        var gate = new ResponseGate(page, "GET", DIAGNOSIS);
 
-        page.open("cluster", "Raft groups", UNAVAILABLE, "There has been no response for");
-        assertThat(page.text()).doesNotContain(WELL);
+        console.open("cluster", "Raft groups", UNAVAILABLE, "There has been no response for");
+        assertThat(console.main().innerText()).doesNotContain(WELL);
 
-        page.run("proceed();");
-        page.await("alerts.md#single-node");
-        assertThat(page.text()).doesNotContain(UNAVAILABLE);
+        gate.deliver();
+        console.await("alerts.md#single-node");
+        assertThat(console.main().innerText()).doesNotContain(UNAVAILABLE);
     }
 
-    private static void useKey(String token) {
-        page.run(API + "key.set(" + json(token) + "); await (await import('./identity.js')).loadIdentity();");
+    private void createWithDeadLetter(String queue) {
+        api.put("/queues/" + queue, "{}");
+        addDeadLetter(queue, "timeout");
     }
 
-    /** @param response an expression that replaces the response of the diagnosis; {@code real()} is the node's */
-    private static void substitute(String response) {
-        page.run("""
-                window.original ??= fetch.bind(window);
-                window.fetch = async (url, options) => {
-                  const real = () => original(url, options);
-                  return url.endsWith('/cluster/diagnosis') ? %s : real();
-                };""".formatted(response));
+    private void substitute(String report) {
+        page.route("**" + DIAGNOSIS, route -> route.fulfill(new Route.FulfillOptions().setBody(NodeApi.json(report))));
     }
 
-    private static void substituteFindings(String findings) {
-        page.run("""
-                window.finding = (code, subject) =>
-                  ({code, subject, severity: 'warning', sinceMillis: 0, summary: `About ${code}`, remedy: '', docs: ''});""");
-        substitute("Response.json({status: 'warning', missing: [], omitted: {}, findings: [" + findings + "]})");
+    private void substituteFindings(String... findings) {
+        substitute("{status: 'warning', missing: [], omitted: {}, findings: [" + String.join(", ", findings) + "]}");
     }
 
-    /** Holds back the diagnosis until the page calls {@code proceed()}. */
-    private static void delayDiagnosis() {
-        page.run("window.gate = new Promise(resolve => { window.proceed = resolve; });");
-        substitute("gate.then(real)");
-    }
-
-    /** The first cell of each marked row, with the mark. */
-    private static List<String> marksOn(String path) {
-        page.open(path);
-        return page.run("""
-                await until(() => document.querySelector('.marked'));
-                return [...document.querySelectorAll('.marked')]
-                  .map(mark => `${mark.closest('tr').cells[0].firstChild.textContent}: ${mark.textContent.slice(2)}`);""").valueStream().map(JsonNode::asString).toList();
-    }
-
-    private static List<String> strings(String selector) {
-        return page.run("return [...document.querySelectorAll(" + json(selector) + ")].map(one => one.textContent);")
-                .valueStream()
-                .map(JsonNode::asString)
-                .toList();
-    }
-
-    private static String json(String text) {
-        return JsonMapper.shared().writeValueAsString(text);
+    private static String finding(String code, String subject) {
+        return "{code: '%s', subject: {%s}, severity: 'warning', sinceMillis: 0, summary: 'About %s', remedy: '', docs: ''}"
+                .formatted(code, subject, code);
     }
 }

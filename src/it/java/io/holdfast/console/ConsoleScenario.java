@@ -9,6 +9,7 @@ import io.holdfast.fixture.SharedCluster;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
@@ -76,6 +77,20 @@ abstract class ConsoleScenario {
         return api.post("/sessions", "{name: '%s', ttl: '10m'}".formatted(name))
                 .path("session")
                 .asString();
+    }
+
+    /** Receives a message of a queue that has one, or soon will. */
+    final JsonNode receive(String queue) {
+        return api.post("/queues/" + encode(queue) + "/receive", "{wait: '20s'}").requiredAt("/messages/0");
+    }
+
+    /** Sends a message to a queue that has no ready ones, makes it a dead letter, and returns its id. */
+    final String addDeadLetter(String queue, String reason) {
+        var path = "/queues/" + encode(queue);
+        api.post(path + "/messages", "{}");
+        var message = receive(queue);
+        api.post(path + "/receipts/" + message.path("receipt").asString() + "/dead", Map.of("reason", reason));
+        return message.path("id").asString();
     }
 
     /** Encodes a name for a path or a query. */

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** Checks the types, style and vendored libraries of the web console. Requires npm. */
+/** Checks the types, format, style and vendored libraries of the web console. Requires npm. */
 @DisabledOnOs(OS.WINDOWS)
 @Tag(Lane.SOURCES)
 class ConsoleSourcesIT {
@@ -19,7 +19,7 @@ class ConsoleSourcesIT {
     private static final Path VENDOR = Path.of("src/main/resources/console/vendor");
 
     @Test
-    void sourcesPassTypeCheckAndLint() throws IOException {
+    void sourcesAreFormattedAndPassTypeCheckAndLint() throws IOException {
         new Tool("npm").run("run", "check", "--prefix", ConsoleTools.installed().toString());
     }
 

@@ -1,9 +1,11 @@
 package io.holdfast.docs;
 
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.fixture.Browser;
+import com.microsoft.playwright.Page;
 import io.holdfast.fixture.ConsolePage;
+import io.holdfast.fixture.InBrowser;
 import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.SharedCluster;
 import io.holdfast.fixture.Tool;
@@ -198,35 +200,33 @@ class ProxyIT {
     }
 
     @Test
-    void theConsoleAndSwaggerUiStayUnderThePrefix(@TempDir Path profile) throws Exception {
+    @InBrowser
+    void theConsoleAndSwaggerUiStayUnderThePrefix(Page page) {
         // Generating the document takes seconds of CPU time, for which a waiting page would compete.
         for (int node = 1; node <= NODES; node++) {
             var http = new Http(SharedCluster.launcher().httpPort(node));
             assertThat(http.get("/v3/api-docs").status()).isEqualTo(200);
         }
-        try (var browser = Browser.startIfInstalled(profile)) {
-            for (var at : proxyRoutes()
-                    .filter(proxyRoute -> !proxyRoute.prefix().isEmpty())
-                    .toList()) {
-                browser.reset();
-                var page = new ConsolePage(browser, at.origin());
-                page.open("cluster", " leads");
-                browser.open(at.origin() + "/swagger-ui.html");
+        var requested = new ArrayList<String>();
+        page.onRequest(request -> requested.add(request.url()));
+        for (var at : proxyRoutes()
+                .filter(proxyRoute -> !proxyRoute.prefix().isEmpty())
+                .toList()) {
+            requested.clear();
+            new ConsolePage(page, at.origin()).open("cluster", " leads");
+            page.navigate(at.origin() + "/swagger-ui.html");
 
-                var answered = page.run("""
-        (await until(() => document.querySelector('.opblock-tag[data-tag=Cluster]'))).click();
-        (await until(() => document.querySelector('#operations-Cluster-getCluster button'))).click();
-        (await until(() => document.querySelector('.try-out__btn'))).click();
-        (await until(() => document.querySelector('.execute'))).click();
-        await until(() => document.querySelector('.live-responses-table')?.innerText.includes('clusterId'));
-        return document.querySelector('.request-url').innerText;""");
+            page.locator(".opblock-tag[data-tag=Cluster]").click();
+            page.locator("#operations-Cluster-getCluster button").first().click();
+            page.locator(".try-out__btn").click();
+            page.locator(".execute").click();
 
-                assertThat(answered.asString()).contains(at.origin() + "/api/v1/cluster");
-                assertThat(browser.requested())
-                        .filteredOn(url -> url.startsWith("http"))
-                        .isNotEmpty()
-                        .allMatch(url -> url.startsWith(at.origin() + '/'));
-            }
+            assertThat(page.locator(".live-responses-table")).containsText("clusterId");
+            assertThat(page.locator(".request-url")).containsText(at.origin() + "/api/v1/cluster");
+            assertThat(requested)
+                    .filteredOn(url -> url.startsWith("http"))
+                    .isNotEmpty()
+                    .allMatch(url -> url.startsWith(at.origin() + '/'));
         }
     }
 }

@@ -51,10 +51,6 @@ final class SwaggerInitializer extends SwaggerIndexPageTransformer {
                     - order.indexOf(other.getIn(['operation', 'operationId'])))(%s),
             """;
 
-    /** The default filter is case-sensitive, so that "lock" would not find "Locks". */
-    private static final String FILTER = """
-            plugins: [() => ({fn: {opsFilter: (tags, text) => tags.filter((_, tag) => tag.toLowerCase().includes(text.toLowerCase()))}}),""";
-
     /** By default the page opens links in another tab, and ignores later changes of its address. */
     private static final String LINKS = """
 
@@ -133,7 +129,7 @@ final class SwaggerInitializer extends SwaggerIndexPageTransformer {
                 + BEFORE;
         return new TransformedResource(
                 transformed,
-                (script.replace(BEFORE, settings).replace("plugins: [", FILTER) + LINKS + FOLDS + SHORT_FORMS)
+                (script.replace(BEFORE, settings) + LINKS + FOLDS + SHORT_FORMS)
                         .getBytes(StandardCharsets.UTF_8));
     }
 }
