@@ -1,9 +1,11 @@
 // Requests to the node that serves this page. No other host is contacted.
 
+import {apiKey, discardKey} from './credentials.js';
+import {idempotencyKey} from './idempotency.js';
+
 const ROOT = new URL('..', document.baseURI).href;
 /** The URL of this node, as the command line takes it. */
 export const NODE_URL = ROOT.slice(0, -1);
-const KEY = 'holdfast.key';
 const TIMEOUT_MILLIS = 15000;
 
 /** The node serving this page. */
@@ -18,14 +20,14 @@ export class ApiError extends Error {
     this.code = problem.code || '';
     this.title = problem.title || '';
   }
+
+  /** Whether a write may have been applied despite this error. A proxy's responses have no code. */
+  get isOutcomeUnknown() {
+    return [0, 500, 504].includes(this.status) || (this.status >= 500 && !this.code);
+  }
 }
 
-export const key = {
-  get: () => sessionStorage.getItem(KEY) || '',
-  /** @param {string} value */
-  set: value => sessionStorage.setItem(KEY, value),
-  forget: () => sessionStorage.removeItem(KEY),
-};
+export const key = {get: () => apiKey};
 
 /**
  * Builds a path with URL-encoded names.
@@ -57,21 +59,20 @@ export const address = (to, query) => `${ROOT}api/v1${to}${search(query)}`;
  * @param {CallOptions} [options]
  * @returns {Promise<any>}
  */
-export async function call(method, to, {query, body, conditions, signal, limit = TIMEOUT_MILLIS, raw} = {}) {
+export async function call(method, to, options = {}) {
+  const {query, body, conditions, signal, limit = TIMEOUT_MILLIS, raw, bearer = apiKey} = options;
   /** @type {Record<string, string>} */
   const headers = {
     Accept: raw ? '*/*' : 'application/json, application/problem+json',
     'Holdfast-Routing': 'forward',
     ...conditions,
   };
-  if (key.get()) {
-    headers.Authorization = `Bearer ${key.get()}`;
+  if (bearer) {
+    headers.Authorization = `Bearer ${bearer}`;
   }
   if (method !== 'GET') {
     headers['Content-Type'] = 'application/json';
-    headers['Idempotency-Key'] = Array.from(crypto.getRandomValues(new Uint32Array(4)), part => part.toString(36)).join(
-      '-',
-    );
+    headers['Idempotency-Key'] = idempotencyKey(JSON.stringify([method, address(to, query), conditions, body]));
   }
   const timeout = AbortSignal.timeout(limit);
   let response;
@@ -89,12 +90,7 @@ export async function call(method, to, {query, body, conditions, signal, limit =
     if (signal?.aborted) {
       throw failure;
     }
-    throw new ApiError(0, {
-      detail:
-        method === 'GET'
-          ? 'This node is not responding. Retrying.'
-          : 'This node did not respond. Check whether the change was made before you repeat it.',
-    });
+    throw new ApiError(0, {detail: 'This node is not responding.'});
   }
   node.name = response.headers.get('Holdfast-Node') || node.name;
   if (raw && response.ok) {
@@ -108,7 +104,13 @@ export async function call(method, to, {query, body, conditions, signal, limit =
   try {
     json = text ? JSON.parse(text) : {};
   } catch {
-    json = {detail: `The response is not JSON (status ${response.status}).`};
+    // Such as the login page of a proxy, which is no success.
+    throw new ApiError(response.ok ? 502 : response.status, {
+      detail: `The response is not JSON (status ${response.status}).`,
+    });
+  }
+  if (response.status === 401 && apiKey && bearer === apiKey) {
+    discardKey(json.detail ?? 'The key was rejected.');
   }
   if (!response.ok) {
     throw new ApiError(response.status, json);

@@ -1,13 +1,15 @@
 // The frame around every page: menu, heading, errors and notices.
 
-import {key, node} from './api.js';
+import {node} from './api.js';
+import {apiKey, signOut} from './credentials.js';
 import {diagnosisProblem} from './diagnosis.js';
-import {KeyForm, signOut} from './identity.js';
+import {KeyForm} from './identity.js';
 import {NAVIGATION} from './router.js';
-import {app, elapsed, redraw, refresh} from './state.js';
+import {app, elapsed, isCurrent, notify, redraw, refresh} from './state.js';
 import {duration} from './text.js';
 import {here, html, Link, to} from './parts/basics.js';
 import {Dialog} from './parts/dialog.js';
+import {AddressFilters} from './parts/filters.js';
 
 const THEME = 'holdfast.theme';
 
@@ -40,17 +42,24 @@ export function restoreTheme() {
   }
 }
 
+const DataAge = () =>
+  app.data !== undefined && html` <span class="muted">Showing data from ${duration(elapsed())} ago.</span>`;
+
 function ErrorBanner() {
   const error = app.error;
   if (!error) {
-    return null;
+    return (
+      performance.now() > app.overdueAt &&
+      html`<div class="trouble"><strong role="alert">${here()} is slow to respond.</strong><${DataAge} /></div>`
+    );
   }
-  const lost = error.status === 503 || error.status === 504 || error.status === 0;
+  const noMajority = [503, 504].includes(error.status) && ['no-leader', 'outcome-unknown'].includes(error.code);
+  const title = noMajority ? `${here()} cannot reach a majority of the cluster.` : error.title;
   return html`<div class="trouble" role="alert">
-    <strong>${lost && error.status ? `${here()} cannot reach a majority of the cluster.` : error.title || 'Cannot load this page.'}</strong>
+    <strong>${title || 'Cannot load this page.'}</strong>
     ${error.message}
-    ${lost && error.status > 0 && html` <a href="#/cluster">Cluster status</a>`}
-    ${app.data && html` <span class="muted">Showing data from ${duration(elapsed())} ago.</span>`}
+    ${error.status >= 500 && html` <a href="#/cluster">Cluster status</a>`}
+    <${DataAge} />
   </div>`;
 }
 
@@ -61,26 +70,43 @@ function DiagnosisBanner() {
   );
 }
 
-/** @param {{heading: string, pages: string[]}} props */
-const MenuGroup = ({heading, pages}) =>
-  pages.length > 0 &&
-  html`<div role="group" aria-label=${heading}>
-  <small aria-hidden="true">${heading}</small>
-  ${pages.map(name => html`<a href=${to([name])} aria-current=${app.place.page === name ? 'page' : undefined}>${LABELS[name] ?? name}</a>`)}</div>`;
+/** On a narrow screen, the menu is shown only on request. */
+let isMenuOpen = false;
 
-const Menu = () => html`<header class="bar">
-  <a class="brand" href="#/cluster"><img src="icon.svg" alt="" width="28" height="28" /><span>Holdfast<small>${app.clusterName}</small></span></a>
-  <nav aria-label="Pages">${Object.entries(MENU).map(
-    ([heading, pages]) => html`<${MenuGroup} heading=${heading} pages=${pages.filter(name => NAVIGATION[name]())} />`,
-  )}</nav>
+function toggleMenu() {
+  isMenuOpen = !isMenuOpen;
+  redraw();
+}
+
+function toggleUpdates() {
+  app.live = !app.live;
+  refresh();
+}
+
+/** @param {string} name */
+const menuEntry = name => html`<a href=${to([name])} aria-current=${app.place.page === name ? 'page' : undefined}
+  onClick=${() => isMenuOpen && toggleMenu()}>${LABELS[name] ?? name}</a>`;
+
+/** @param {[string, string[]]} group its heading and pages */
+function menuGroup([heading, pages]) {
+  const allowed = pages.filter(name => NAVIGATION[name]());
+  return (
+    allowed.length > 0 &&
+    html`<div role="group" aria-label=${heading}>
+      <small aria-hidden="true">${heading}</small>${allowed.map(menuEntry)}</div>`
+  );
+}
+
+const Menu = () => html`<header class=${isMenuOpen ? 'bar open' : 'bar'}>
+  <a class="brand" href="#/cluster"><img src="icon.svg" alt="" width="28" height="28" />
+    <span>Holdfast<small>${app.clusterName}</small></span></a>
+  <button class="menu" aria-expanded=${isMenuOpen} onClick=${toggleMenu}>Menu</button>
+  <nav aria-label="Pages">${Object.entries(MENU).map(menuGroup)}</nav>
   <div class="tools">
     <span class="muted">${node.name && html`Served by <strong>${node.name}</strong>`}</span>
-    <button class="quiet" onClick=${() => {
-      app.live = !app.live;
-      refresh();
-    }}>${app.live ? 'Pause updates' : 'Resume updates'}</button>
+    <button class="quiet" onClick=${toggleUpdates}>${app.live ? 'Pause updates' : 'Resume updates'}</button>
     <button class="quiet" onClick=${toggleTheme}>${isDark() ? 'Light' : 'Dark'} theme</button>
-    ${key.get() && html`<button class="quiet" onClick=${signOut}>Sign out</button>`}
+    ${apiKey && html`<button class="quiet" onClick=${signOut}>Sign out</button>`}
     ${app.me?.principal && html`<span class="muted">${app.me.principal}, ${app.me.role}</span>`}
   </div>
 </header>`;
@@ -101,16 +127,24 @@ const Content = ({page, place, data}) => html`
   </div>
   <${ErrorBanner} />
   ${page.diagnosed && html`<${DiagnosisBanner} />`}
-  ${data !== undefined ? page.view(data, place) : !app.error && html`<p class="none">Loading …</p>`}`;
+  ${data !== undefined && html`<div class=${isCurrent() ? '' : 'outdated'}>${page.view(data, place)}</div>`}
+  ${data === undefined && isCurrent() && html`<p class="none">Loading …</p>`}
+  ${data === undefined && [400, 403].includes(app.error?.status ?? 0) && html`<${AddressFilters} />`}`;
+
+const Notice = () => html`<div class=${app.notice ? 'notice' : 'hidden'}>
+  <p role="status">${app.notice}</p>
+  ${app.notice && html`<button aria-label="Dismiss" onClick=${() => notify('')}>✕</button>`}</div>`;
 
 export function Frame() {
-  const wall = app.place.query.wall === 'true';
+  const {page, place, data, error, question} = app;
+  const wall = place.query.wall === 'true';
+  const content = page && html`<${Content} page=${page} place=${place} data=${data} />`;
   return html`
   <button class="skip" onClick=${() => document.getElementById('main')?.focus()}>Skip to content</button>
   ${!wall && html`<${Menu} />`}
   <main id="main" tabindex="-1" class=${wall ? 'wall' : ''}>
-    ${app.error?.status === 401 ? html`<${KeyForm} />` : app.page && html`<${Content} page=${app.page} place=${app.place} data=${app.data} />`}
+    ${error?.status === 401 ? html`<${KeyForm} />` : content}
   </main>
-  <p class="notice" role="status">${app.notice}</p>
-  ${app.question && html`<${Dialog} question=${app.question} />`}`;
+  <${Notice} />
+  ${question && html`<${Dialog} key=${question} question=${question} />`}`;
 }

@@ -1,47 +1,37 @@
 // Signing in with an API key, and the identity of the caller and of the cluster.
 
-import {call, get, key} from './api.js';
-import {app, notify, redraw, refresh} from './state.js';
+import {call, get} from './api.js';
+import {signOutReason, useKey} from './credentials.js';
+import {app, redraw} from './state.js';
 import {html} from './parts/basics.js';
 
+let problem = '';
+
+/** Reads what is still unknown, and waits for the caller's rights. A failure is left to the page's read to report. */
 export async function loadIdentity() {
-  try {
-    [app.me, {name: app.clusterName}] = await Promise.all([get('/me'), get('/cluster')]);
-  } catch {
-    app.me = null; // the first read shows if a key is required
+  if (!app.clusterName) {
+    get('/cluster').then(
+      ({name}) => Object.assign(app, {clusterName: name}),
+      () => {},
+    );
   }
-  redraw();
+  app.me ??= await get('/me').catch(() => null);
 }
 
 /** @param {SubmitEvent} event */
 async function signIn(event) {
   event.preventDefault();
   const given = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('key')).trim();
-  key.set(given);
   try {
-    await call('GET', '/cluster');
-    await loadIdentity();
-    app.error = null;
-    refresh();
-  } catch (error) {
-    if (key.get() !== given) {
-      return; // stale response
+    if (!/^[!-~]+$/.test(given)) {
+      throw new Error('A key consists of visible ASCII characters, without spaces. Copy it again.');
     }
-    key.forget();
-    app.keyError = /** @type {Error} */ (error).message;
+    await call('GET', '/cluster', {bearer: given});
+    useKey(given);
+  } catch (error) {
+    problem = /** @type {Error} */ (error).message;
     redraw();
   }
-}
-
-export function signOut() {
-  key.forget();
-  app.keyError = '';
-  app.data = undefined;
-  app.me = null;
-  app.clusterName = '';
-  notify('Signed out.');
-  loadIdentity();
-  refresh();
 }
 
 export const KeyForm = () => html`<section class="enter"><h1 tabindex="-1">This cluster requires an API key</h1>
@@ -49,5 +39,5 @@ export const KeyForm = () => html`<section class="enter"><h1 tabindex="-1">This 
     <label>API key <input type="password" name="key" required autocomplete="off" placeholder="hf_…" /></label>
     <button class="main">Sign in</button>
   </form>
-  ${app.keyError && html`<p class="problem" role="alert">${app.keyError}</p>`}
+  ${(problem || signOutReason) && html`<p class=${problem && 'problem'} role="alert">${problem || signOutReason}</p>`}
   <p class="muted">The key is kept until you close this tab or sign out, and is sent to this node only.</p></section>`;

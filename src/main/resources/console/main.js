@@ -1,8 +1,8 @@
 // Starts the console.
 
 import {render} from './vendor/preact.mjs';
+import {watchKey} from './credentials.js';
 import {Frame, restoreTheme} from './frame.js';
-import {loadIdentity} from './identity.js';
 import {poll, route, stopPolling} from './router.js';
 import {actions, app, redraw} from './state.js';
 import {html} from './parts/basics.js';
@@ -34,7 +34,7 @@ addEventListener('keydown', event => {
   }
 });
 setInterval(() => document.hidden || redraw(), 1000);
+watchKey();
 restoreTheme();
 redraw();
-loadIdentity();
 route();

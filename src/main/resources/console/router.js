@@ -1,11 +1,16 @@
 // Maps the address to a page, and polls that page's data.
 
-import {ApiError, call, key} from './api.js';
+import {ApiError, call} from './api.js';
 import {updateDiagnosis} from './diagnosis.js';
+import {loadIdentity} from './identity.js';
 import {app, hasRole, prefixes, redraw} from './state.js';
 
 const POLL_MILLIS = 2000;
 const POLL_MILLIS_MAX = 15000;
+const OVERDUE_MILLIS = 5000;
+
+/** The statuses by which the page's subject no longer exists, or must not be shown. */
+const GONE = [401, 403, 404, 410];
 
 /** @param {string} kind */
 const readsSome = kind => () => prefixes('reader', kind).length > 0;
@@ -57,6 +62,31 @@ function place() {
   };
 }
 
+/** Redraws, and moves the focus if the page is new or the focused element has been replaced. */
+function show() {
+  const before = document.activeElement;
+  redraw();
+  if (arrived || (before !== document.body && document.activeElement === document.body)) {
+    const field = !arrived && before instanceof HTMLInputElement && document.getElementsByName(before.name)[0];
+    (field || document.querySelector('h1'))?.focus();
+    if (field instanceof HTMLInputElement && field.type === 'search') {
+      field.setSelectionRange(field.value.length, field.value.length);
+    }
+    arrived = false;
+  }
+}
+
+/** @param {any} failure */
+function failed(failure) {
+  if (!app.error && app.data !== undefined) {
+    app.notice = '';
+  }
+  app.error = failure instanceof ApiError ? failure : new ApiError(-1, {detail: failure.message});
+  if (GONE.includes(app.error.status)) {
+    app.data = undefined;
+  }
+}
+
 export async function poll() {
   clearTimeout(next);
   reading?.abort();
@@ -69,31 +99,26 @@ export async function poll() {
     updateDiagnosis();
   }
   const begun = performance.now();
+  app.overdueAt = begun + OVERDUE_MILLIS;
+  /** @type {Read} */
+  const read = (to, query, limit) => {
+    app.overdueAt = Math.max(app.overdueAt, begun + (limit ?? 0)); // a long poll is expected to take its time
+    return call('GET', to, {query, limit, signal: mine.signal});
+  };
   try {
-    const data = await shown.load(app.place, (to, query, limit) =>
-      call('GET', to, {query, limit, signal: mine.signal}),
-    );
-    if (mine.signal.aborted) {
-      return;
-    }
-    app.data = data;
-    app.readAt = performance.now();
-    app.error = null;
-    app.keyError = '';
+    await loadIdentity();
+    mine.signal.throwIfAborted();
+    const data = await shown.load(app.place, read);
+    mine.signal.throwIfAborted();
+    Object.assign(app, {data, readAt: performance.now(), error: null});
   } catch (failure) {
     if (mine.signal.aborted) {
       return;
     }
-    app.error =
-      failure instanceof ApiError ? failure : new ApiError(-1, {detail: /** @type {Error} */ (failure).message});
-    app.keyError = key.get() ? app.error.message : app.keyError;
+    failed(failure);
   }
-  const focused = document.activeElement !== document.body;
-  redraw();
-  if (arrived || (focused && document.activeElement === document.body)) {
-    document.querySelector('h1')?.focus(); // the page is new, or focus is lost
-    arrived = false;
-  }
+  app.overdueAt = Infinity;
+  show();
   if (app.live && !document.hidden) {
     // A page that is expensive to load, such as a long sorted list, is polled less often.
     const pause = Math.min(POLL_MILLIS_MAX, Math.max(POLL_MILLIS, 3 * (performance.now() - begun)));
@@ -101,19 +126,46 @@ export async function poll() {
   }
 }
 
+/**
+ * A page that only reports why the address cannot be shown.
+ * @param {string} title
+ * @param {string} detail
+ * @returns {Page}
+ */
+const failure = (title, detail) => ({
+  title: () => title,
+  load: () => Promise.reject(new Error(detail)),
+  view: () => null,
+});
+
+const UNKNOWN = failure('Page not found', 'The console has no page at this address. Choose one from the menu.');
+const UNAVAILABLE = failure('Page not loaded', 'This node did not serve the page. Reload it, or use another node.');
+
+/** @param {Place} there @returns {Promise<Page>} */
+async function find({page, names}) {
+  if (!Object.hasOwn(NAVIGATION, page)) {
+    return UNKNOWN;
+  }
+  try {
+    // A module exports its pages by the depth of their path.
+    return (await import(`./pages/${MODULES[page] ?? page}.js`))[page][names.length] ?? UNKNOWN;
+  } catch (error) {
+    reportError(error);
+    return UNAVAILABLE;
+  }
+}
+
 export async function route() {
   const mine = ++opened;
   const there = place();
-  const name = Object.hasOwn(NAVIGATION, there.page) ? there.page : 'cluster';
-  /** @type {Page[]} indexed by path depth */
-  const pages = (await import(`./pages/${MODULES[name] ?? name}.js`))[name];
-  const found = pages[there.names.length] ?? pages[0];
+  const found = await find(there);
   if (mine !== opened) {
     return; // the user navigated away
   }
-  if (found !== app.page || String(there.names) !== String(app.place.names)) {
+  if (found !== app.page || JSON.stringify(there.names) !== JSON.stringify(app.place.names)) {
     arrived = app.page !== null;
-    Object.assign(app, {page: found, data: undefined, error: null, notice: '', question: null});
+    const question = app.acting ? app.question : null;
+    Object.assign(app, {page: found, data: undefined, error: null, notice: '', question});
   }
   app.place = there;
   redraw();

@@ -9,18 +9,20 @@ export const app = {
   data: undefined,
   /** When it was loaded, by performance.now(). */
   readAt: 0,
+  /** When the read in progress becomes overdue, by performance.now(). */
+  overdueAt: Infinity,
   /** @type {import('./api.js').ApiError | null} why the last read failed */
   error: null,
   /** @type {Me | null} null if GET /me failed */
   me: null,
-  /** Why the last key was rejected. */
-  keyError: '',
   clusterName: '',
   /** Whether the page refreshes automatically. */
   live: true,
   /** @type {Question | null} */
   question: null,
-  /** The result of the last action. */
+  /** Whether the action of the dialog is in progress. */
+  acting: false,
+  /** @type {any} the result of the last action: text or rendered content */
   notice: '',
 };
 
@@ -34,23 +36,29 @@ export const refresh = () => actions.refresh();
 /** Milliseconds since the last read; keeps ages counting between reads. */
 export const elapsed = () => performance.now() - app.readAt;
 
-const NOTICE_MILLIS = 30000;
+/** Whether the last read succeeded. Otherwise the page is outdated, and must offer no action. */
+export const isCurrent = () => !app.error;
+
+const NOTICE_MILLIS = 10000;
 
 let noticeTimer = 0;
 
-/** @param {string} text */
-export function notify(text) {
-  clearTimeout(noticeTimer);
-  noticeTimer = setTimeout(() => {
-    app.notice = '';
+/** Shows the result of an action, until the next action or failure, or for a few seconds. @param {any} content */
+export function notify(content) {
+  clearInterval(noticeTimer);
+  noticeTimer = setInterval(() => {
+    if (!document.querySelector('.notice:hover, .notice:focus-within')) {
+      app.notice = '';
+    }
   }, NOTICE_MILLIS);
-  app.notice = text;
+  app.notice = content;
   redraw();
 }
 
 /** @param {Question} question */
 export function openDialog(question) {
   app.question = question;
+  app.notice = '';
   redraw();
 }
 

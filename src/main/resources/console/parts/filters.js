@@ -1,13 +1,18 @@
 // Filters and pagination. Their state is in the address, so every view can be shared as a link.
 
 import {app, prefixes, redraw, refresh} from '../state.js';
+import {words} from '../text.js';
 import {html, to} from './basics.js';
 
 const TYPING_MILLIS = 250;
 
 let reload = 0;
 
-/** Changes filters without a new step in the browser's history. @param {Record<string, string>} changes @param {number} [delay] before the reload */
+/**
+ * Changes filters without a new step in the browser's history.
+ * @param {Record<string, string>} changes
+ * @param {number} [delay] before the reload
+ */
 export function filter(changes, delay = 0) {
   const place = {...app.place, query: {...app.place.query, cursor: '', scheduleCursor: '', ...changes}};
   history.replaceState(null, '', to([place.page, ...place.names], place.query));
@@ -19,8 +24,24 @@ export function filter(changes, delay = 0) {
 
 /** @param {{id: string, label: string, size?: number, example?: string}} props */
 export const FilterField = ({id, label, size: width = 14, example}) => html`<label>${label}
-  <input type="search" name=${id} size=${width} placeholder=${example} value=${app.place.query[id] || ''} spellcheck=${false} autocomplete="off"
-    onInput=${event => filter({[id]: event.target.value}, TYPING_MILLIS)} /></label>`;
+  <input type="search" name=${id} size=${width} placeholder=${example} value=${app.place.query[id] || ''}
+    spellcheck=${false} autocomplete="off" onInput=${event => filter({[id]: event.target.value}, TYPING_MILLIS)} />
+  </label>`;
+
+/** @param {string} id */
+const addressField = id =>
+  html`<${FilterField} key=${id} id=${id} label=${words(id).replace(/^./, first => first.toUpperCase())} size=${20} />`;
+
+/** The filters of the address. They stand in for the form of a page that the server has refused to load with them. */
+export function AddressFilters() {
+  const {page, names, query} = app.place;
+  const ids = Object.keys(query).filter(id => query[id] || !/cursor$/i.test(id));
+  return (
+    ids.length > 0 &&
+    html`<form class="filters" role="search" onSubmit=${event => event.preventDefault()}>
+      ${ids.map(addressField)}<a href=${to([page, ...names])}>Clear filters</a></form>`
+  );
+}
 
 export const FilterBox = ({id, label}) => html`<label><input type="checkbox" checked=${app.place.query[id] === 'true'}
   onChange=${event => filter({[id]: event.target.checked ? 'true' : ''})} /> ${label}</label>`;
@@ -31,19 +52,29 @@ export const allowedPrefix = (kind, given = '') => {
   return allowed.some(prefix => given.startsWith(prefix)) ? given : allowed[0] || given;
 };
 
-/** Whether a list needs a prefix besides the search: if the search has missed rows, or one is in use. @param {RowPage} page */
+/**
+ * Whether a list needs a prefix besides the search: if the search has missed rows, or one is in use.
+ * @param {RowPage} page
+ */
 export const needsPrefix = page => page.truncatedAt !== undefined || app.place.query.prefix !== undefined;
 
-/** A row of filters, and what a limited key can see of this kind. @param {{kind?: string, hasPrefix?: boolean, children?: any}} props */
+/** @param {string} prefix */
+const prefixButton = prefix => html` <button type="button" onClick=${() => filter({prefix})}>${prefix}</button>`;
+
+/**
+ * A row of filters, and what a limited key can see of this kind.
+ * @param {{kind?: string, hasPrefix?: boolean, children?: any}} props
+ */
 export function Filters({kind, hasPrefix = true, children}) {
   const allowed = kind ? prefixes('reader', kind) : [];
   return html`<form class="filters" role="search" onSubmit=${event => event.preventDefault()}>
-    <${FilterField} id="search" label="Search" size=${20} />${hasPrefix && html`<${FilterField} id="prefix" label="Prefix" />`}${children}
+    <${FilterField} id="search" label="Search" size=${20} />
+    ${hasPrefix && html`<${FilterField} id="prefix" label="Prefix" />`}${children}
     ${
       !allowed.includes('') &&
       allowed.length > 0 &&
       html`<span class="muted">Your key is limited to the prefixes
-      ${allowed.map(prefix => html` <button type="button" onClick=${() => filter({prefix})}>${prefix}</button>`)}</span>`
+      ${allowed.map(prefixButton)}</span>`
     }
   </form>`;
 }
