@@ -1,4 +1,4 @@
-// The schedules of all queues, and one schedule with its message.
+// The schedules of all queues or of one, and one schedule with its message.
 
 import {call, path} from '../api.js';
 import {hasRole} from '../state.js';
@@ -9,13 +9,17 @@ import {allowedPrefix, Filters, needsPrefix} from '../parts/filters.js';
 import {readRows, Rows} from '../parts/listing.js';
 import {names} from '../parts/table.js';
 import {Payload, sourceOf} from './bodies.js';
-import {queuePage} from './queue.js';
 import {actions, LastMessage, scheduleColumns, Skips, State, time, When} from './schedules.js';
 
 /** @param {any} schedule */
 const writes = ({queue}) => hasRole('writer', 'queue', queue);
 
 const columns = [names('Queue', 'queues', 'queue'), ...scheduleColumns(writes)];
+
+const NONE = 'No schedules. Add one on the page of a queue.';
+
+/** @param {any} schedule */
+const id = ({queue, schedule}) => `${queue}\n${schedule}`;
 
 /** @param {Place} place */
 const query = place => ({prefix: allowedPrefix('queue', place.query.prefix)});
@@ -27,7 +31,20 @@ const list = {
   load: (place, read) => readRows({of: '/schedules', field: 'schedules', query: query(place), columns}, place, read),
   view: (page, place) => html`<${Panel} title="All schedules" get="/schedules" query=${query(place)}>
     <${Filters} kind="queue" hasPrefix=${needsPrefix(page)} />
-    <${Rows} page=${page} columns=${columns} id=${one => `${one.queue}\n${one.schedule}`} none="No schedules. Add one on the page of a queue." /><//>`,
+    <${Rows} page=${page} columns=${columns} id=${id} none=${NONE} /><//>`,
+};
+
+/** @param {Place} place */
+const schedulesOf = ({names: [queue]}) => path`/queues/${queue}/schedules`;
+
+/** @type {Page} */
+const listOfQueue = {
+  title: ({names: [queue]}) => `Schedules of ${queue}`,
+  diagnosed: true,
+  load: (place, read) => readRows({of: schedulesOf(place), field: 'schedules', query: {}, columns}, place, read),
+  view: (page, place) => html`<${Panel} title="Schedules" get=${schedulesOf(place)}>
+    <${Filters} hasPrefix=${false} />
+    <${Rows} page=${page} columns=${columns} id=${id} none=${NONE} /><//>`,
 };
 
 /** @param {any} message as it was defined @param {string} source its JSON text */
@@ -77,9 +94,10 @@ const schedulePage = {
       ]} /><//>
     ${
       message
-        ? html`<${Payload} body=${message.body} encoding=${message.encoding} contentType=${message.contentType} attributes=${message.attributes} />`
+        ? html`<${Payload} body=${message.body} encoding=${message.encoding}
+          contentType=${message.contentType} attributes=${message.attributes} />`
         : html`<p class="none">The message is shown to keys that may write to this queue.</p>`
     }`,
 };
 
-export const schedules = [list, queuePage, schedulePage];
+export const schedules = [list, listOfQueue, schedulePage];

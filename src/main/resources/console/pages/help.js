@@ -13,8 +13,14 @@ const LINKS = [
 const overview = {
   title: () => 'Help',
   load: async () => null,
-  view: () => html`<p class="lead">Holdfast ${app.me?.version} (commit ${app.me?.commit?.slice(0, 7) ?? 'unknown'}, feature level ${app.me?.featureLevel ?? 'unknown'}). The manual starts at <code>docs/README.md</code> in the source repository.</p>
-    <${Panel} title="Served by this node"><${Facts} of=${LINKS.map(([label, target, purpose]) => [html`<a href="../${target}">${label}</a>`, purpose])} /><//>`,
+  view: () => {
+    const {version, commit, featureLevel = 'unknown'} = app.me ?? {};
+    const build = `commit ${commit?.slice(0, 7) ?? 'unknown'}, feature level ${featureLevel}`;
+    const links = LINKS.map(([label, target, purpose]) => [html`<a href="../${target}">${label}</a>`, purpose]);
+    return html`<p class="lead">Holdfast ${version} (${build}).
+      ${' '}The manual starts at <code>docs/README.md</code> in the source repository.</p>
+      <${Panel} title="Served by this node"><${Facts} of=${links} /><//>`;
+  },
 };
 
 export const help = [overview];

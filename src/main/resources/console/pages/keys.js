@@ -10,11 +10,14 @@ import {age, left, text} from '../parts/table.js';
 /** The new key, until the user dismisses it. */
 let created = '';
 
+/** @param {string} typed */
+const parseRules = typed => typed.split(/[\s,]+/).filter(Boolean);
+
 /** @type {Question} */
 const create = {
   title: 'Create key',
   fields: [
-    {id: 'principal', label: 'Principal', required: true},
+    {id: 'principal', label: 'Principal', required: true, trim: true},
     {
       id: 'role',
       label: 'Role',
@@ -24,24 +27,39 @@ const create = {
     {
       id: 'rules',
       label: 'Rules',
-      hint: 'Space-separated rules, such as "lock:billing. queue:billing.". Leave empty for unrestricted access.',
+      hint: 'Such as "lock:billing., queue:billing.". Leave empty for unrestricted access.',
+      trim: true,
     },
-    {id: 'ttl', label: 'Valid for', hint: 'A duration, such as 90d. Leave empty for a key that never expires.'},
+    {
+      id: 'ttl',
+      label: 'Valid for',
+      hint: 'A duration, such as 90d. Leave empty for a key that never expires.',
+      trim: true,
+    },
   ],
+  affects: ({role, rules}) =>
+    rules ? parseRules(rules).map(rule => `Rule: ${rule}`) : [`Unrestricted access with the role ${role}`],
   verb: 'Create',
   run: async ({principal, role, rules, ttl}) => {
-    created = (
-      await call('POST', '/keys', {
-        body: {principal, role, ...(rules.trim() && {rules: rules.trim().split(/\s+/)}), ...(ttl && {ttl})},
-      })
-    ).token;
+    if (rules && parseRules(rules).length === 0) {
+      throw new Error('Rules contains only separators. Enter a rule, or clear the field for unrestricted access.');
+    }
+    const body = {principal, role, ...(rules && {rules: parseRules(rules)}), ...(ttl && {ttl})};
+    const {key, token} = await call('POST', '/keys', {body});
+    if (!token) {
+      throw new Error(
+        `The key ${key} was created, but its secret was in a lost response. Revoke it, and create another.`,
+      );
+    }
+    created = token;
   },
 };
 
 /** @returns {Question} */
-const revoke = ({key, principal}) => ({
+const revoke = ({key, principal, role}) => ({
   title: 'Revoke the key',
   text: 'Requests with this key will be rejected.',
+  affects: [`The key ${key} of ${principal}, with the role ${role}`],
   name: principal,
   verb: 'Revoke',
   danger: true,
@@ -57,7 +75,8 @@ export const keys = [
     none: () =>
       app.me?.authenticationRequired
         ? 'No keys.'
-        : 'Authentication is off, so all clients have full access. To enable it, set holdfast.security.authentication=required.',
+        : 'Authentication is off, so all clients have full access. ' +
+          'To enable it, set holdfast.security.authentication=required.',
     toolbar: () => html`<${Action} action=${create} primary>Create key<//>`,
     above: () =>
       created &&
@@ -70,7 +89,7 @@ export const keys = [
       text('Principal', 'principal'),
       text('Key', one => html`<code>${one.key}</code>`),
       text('Role', 'role'),
-      text('Rules', one => one.rules.join(' ') || muted('unrestricted')),
+      text('Rules', one => one.rules.join(', ') || muted('unrestricted')),
       age('Age', 'ageMillis'),
       left('Expires in', 'remainingMillis'),
       text('', one => html`<${Action} action=${revoke(one)} />`),

@@ -35,7 +35,8 @@ export const messagePage = {
       ${' '}after ${counted(message.attempts, 'attempt')} and ${counted(message.failures, 'failure')}.</p>
     ${textPanel('Last failure', message.failure)}
     ${message.reason !== 'failures' && textPanel('Reason', message.reason)}
-    <${Payload} body=${message.body} encoding=${message.bodyEncoding} contentType=${message.contentType} attributes=${message.attributes} />
+    <${Payload} body=${message.body} encoding=${message.bodyEncoding}
+      contentType=${message.contentType} attributes=${message.attributes} />
     <${Panel} title="Details" get=${path`/queues/${queue}/messages/${id}`}>
       <${Facts} of=${[
         ['Sent', html`<${Ago} of=${message.ageMillis} />`],

@@ -1,14 +1,16 @@
-// The messages of a queue: browsing, sending and deleting.
+// Browsing the messages of a queue, and the actions on one of them.
 
-import {accepted, call, path} from '../api.js';
-import {counted, excerpt, words} from '../text.js';
-import {Clock, Countdown, html, Link, Panel} from '../parts/basics.js';
-import {Action, filled} from '../parts/dialog.js';
+import {call} from '../api.js';
+import {excerpt, words} from '../text.js';
+import {Countdown, html, Panel, to} from '../parts/basics.js';
+import {Action} from '../parts/dialog.js';
 import {filter, FilterField, Pages} from '../parts/filters.js';
 import {age, count, Table, text} from '../parts/table.js';
-import {Body, checkSyntax, envelope, readBodies} from './bodies.js';
+import {Body, envelope, readBodies} from './bodies.js';
+import {retryMessages} from './redrive.js';
+import {messageLink} from './sending.js';
 
-export const MESSAGE_STATES = ['ready', 'in-flight', 'delayed', 'dead'];
+const MESSAGE_STATES = ['ready', 'in-flight', 'delayed', 'dead'];
 
 const WAIT_REASONS = {
   paused: 'receiving to be resumed',
@@ -26,7 +28,8 @@ const WAIT_REASONS = {
 export const waitsFor = ({waitReason, waitMillis = 0}) =>
   !waitReason
     ? 'a consumer'
-    : html`${WAIT_REASONS[waitReason] ?? words(waitReason)}${waitMillis > 0 && html` (<${Countdown} of=${waitMillis} />)`}`;
+    : html`${WAIT_REASONS[waitReason] ?? words(waitReason)}
+      ${waitMillis > 0 && html` (<${Countdown} of=${waitMillis} />)`}`;
 
 const PAGE_ROWS = 10;
 const REQUESTS_MAX = 10;
@@ -57,75 +60,6 @@ export async function readMessages(of, query, read) {
   return {messages: await readBodies(of, messages), cursor};
 }
 
-/** @param {string} lines */
-function parseAttributes(lines) {
-  const attributes = new Map();
-  for (const line of lines.split('\n').filter(one => one.trim())) {
-    const [, name, value] = /^\s*([^=\s]+)\s*=\s*(.*)$/.exec(line) ?? [];
-    if (!name || attributes.has(name)) {
-      throw new Error(`Write each attribute once, as name=value, not "${line}".`);
-    }
-    attributes.set(name, value);
-  }
-  return Object.fromEntries(attributes);
-}
-
-export const MESSAGE_FIELDS = [
-  {id: 'body', label: 'Body', lines: 6, required: true},
-  {id: 'contentType', label: 'Content type', value: 'application/json', required: true, narrow: true},
-  {id: 'group', label: 'Message group', narrow: true},
-  {id: 'deduplicationId', label: 'Deduplication id', narrow: true},
-  {
-    id: 'priority',
-    label: 'Priority',
-    options: ['', ...'0123456789'],
-    hint: '9 is first. Not with an ordered group.',
-    narrow: true,
-  },
-  {id: 'delay', label: 'Delay', hint: 'Such as 30s.', narrow: true},
-  {id: 'ttl', label: 'Time to live', hint: 'Such as 1h.', narrow: true},
-  {id: 'attributes', label: 'Attributes', lines: 2, hint: 'One name=value per line.'},
-];
-
-/** @param {Record<string, string>} values of MESSAGE_FIELDS */
-export function parseMessage({body, attributes, priority, ...options}) {
-  checkSyntax(body, options.contentType);
-  return {
-    text: body,
-    attributes: parseAttributes(attributes),
-    ...(priority && {priority: Number(priority)}),
-    ...filled(options),
-  };
-}
-
-/** @param {string} of the path of a queue or topic @param {Record<string, string>} values */
-const post = async (of, values) =>
-  accepted((await call('POST', `${of}/messages/batch`, {body: {messages: [parseMessage(values)]}})).messages[0]);
-
-/** @param {string} queue @returns {Question} */
-export const sendMessage = queue => ({
-  title: `Send a message to ${queue}`,
-  fields: MESSAGE_FIELDS,
-  verb: 'Send',
-  run: async values => {
-    const {id, duplicate} = await post(path`/queues/${queue}`, values);
-    return duplicate ? `Not sent: it is a duplicate of message ${id}.` : `Message ${id} was sent.`;
-  },
-});
-
-/** @param {string} topic @returns {Question} */
-export const publishMessage = topic => ({
-  title: `Publish a message to ${topic}`,
-  fields: [{id: 'subject', label: 'Subject', hint: 'Words separated by dots, such as eu.de.paid.'}, ...MESSAGE_FIELDS],
-  verb: 'Publish',
-  run: async values => {
-    const {queues, duplicates, skipped} = await post(path`/topics/${topic}`, values);
-    return queues + duplicates + skipped === 0
-      ? 'No subscription matches this subject, so the message was discarded.'
-      : `Published to ${counted(queues, 'queue')}; ${counted(duplicates, 'duplicate')}, ${skipped} skipped.`;
-  },
-});
-
 /** @param {string} of @param {string} id @returns {Question} */
 const deleteMessage = (of, id) => ({
   title: `Delete message ${id}`,
@@ -135,18 +69,6 @@ const deleteMessage = (of, id) => ({
   run: async () => {
     await call('DELETE', `${of}/messages/${id}`);
     return `Message ${id} was deleted.`;
-  },
-});
-
-/** Redrives exactly these dead letters. @param {string} of @param {string[]} ids @returns {Question} */
-export const retryMessages = (of, ids) => ({
-  title: ids.length === 1 ? `Retry message ${ids[0]}` : `Retry ${ids.length} messages`,
-  text: `This makes ${counted(ids.length, 'dead letter')} ready again, and resets the attempts. Fix the cause of the failure first.`,
-  verb: 'Retry',
-  run: async () => {
-    const {redriven, skipped = []} = await call('POST', `${of}/redrive`, {body: {ids}});
-    const causes = [...new Set(skipped.map(({code}) => words(code)))].join(', ');
-    return `${counted(redriven, 'message is', 'messages are')} ready again${causes && `; ${skipped.length} skipped (${causes})`}.`;
   },
 });
 
@@ -167,35 +89,47 @@ export const awaited = message =>
     ? waitsFor(message)
     : message.state !== 'dead' &&
       message.remainingMillis >= 0 &&
-      html`${message.state === 'delayed' ? 'its due time, in' : 'an acknowledgement, for'} <${Countdown} of=${message.remainingMillis} /> <${Clock} of=${-message.remainingMillis} />`;
+      html`${message.state === 'delayed' ? 'its due time, in' : 'an acknowledgement, for'}${' '}
+        <${Countdown} of=${message.remainingMillis} />`;
 
 /** @param {{of: string, message: any}} props */
 function Content({of, message}) {
   const {contentType, attributes = {}} = envelope(of, message) ?? {};
+  const tag = ([name, value]) => html`<small class="tag">${excerpt(`${name}=${value}`, ATTRIBUTE_LENGTH)}</small>`;
   return html`<${Body} queue=${of} message=${message} />
-    <div class="tags">${contentType && html`<small>${contentType}</small>`}${Object.entries(attributes).map(([name, value]) => html`<small class="tag">${excerpt(`${name}=${value}`, ATTRIBUTE_LENGTH)}</small>`)}</div>`;
+    <div class="tags">${contentType && html`<small>${contentType}</small>`}
+      ${Object.entries(attributes).map(tag)}</div>`;
 }
 
-/** The actions that the state of a message allows. @param {string} of @param {any} message @param {boolean} operates @returns {Question[]} */
+/**
+ * The actions that the state of a message allows.
+ * @param {string} of
+ * @param {any} message
+ * @param {boolean} operates
+ * @returns {Question[]}
+ */
 export const messageActions = (of, {id, state, waitReason}, operates) => [
   ...(state === 'dead' && operates ? [retryMessages(of, [id])] : []),
   ...(state === 'delayed' && !waitReason ? [deliverNow(of, id)] : []),
   ...(state === 'in-flight' ? [] : [deleteMessage(of, id)]),
 ];
 
-/** @param {{queue: string, of: string, page: {messages: any[], cursor?: string}, query: Query, operates: boolean}} props */
-export const Messages = ({
-  queue,
-  of,
-  page,
-  query: {state, group, cursor},
-  operates,
-}) => html`<${Panel} title="Browse messages" get=${`${of}/messages`} query=${{state, group, cursor, bodies: true}}>
-  <div class="filters"><label>State <select value=${state || ''} onChange=${event => filter({state: event.target.value})}>
-    <option value="">any</option>${MESSAGE_STATES.map(one => html`<option value=${one}>${words(one)}</option>`)}</select></label>
-    <${FilterField} id="group" label="Message group" /></div>
-  <${Table} fixed rows=${page.messages} none=${page.cursor ? 'No match so far. The next page continues the search.' : 'No messages.'} columns=${[
-    text('Id', one => html`<${Link} to=${['queues', queue, one.id]}><code class="figure">${one.id}</code><//>`),
+/** Opens the page of the message whose id is entered. @param {{queue: string}} props */
+function Lookup({queue}) {
+  const open = event => {
+    event.preventDefault();
+    location.hash = to(['queues', queue, String(new FormData(event.target).get('messageId')).trim()]);
+  };
+  return html`<form onSubmit=${open}><label>Id
+    <input name="messageId" size="12" required spellcheck=${false} autocomplete="off" /></label>
+    <button>Find</button></form>`;
+}
+
+/** @param {{queue: string, of: string, page: any, query: Query, operates: boolean}} props */
+export function Messages({queue, of, page, query: {state, group, cursor}, operates}) {
+  const buttons = one => messageActions(of, one, operates).map(action => html`<${Action} action=${action} />`);
+  const columns = [
+    text('Id', one => messageLink(queue, one.id)),
     text('State', one => html`<span class="figure">${words(one.state)}</span>`),
     age('Age', 'ageMillis'),
     count('Attempts', 'attempts'),
@@ -205,11 +139,16 @@ export const Messages = ({
     text('Waits for', awaited),
     text('Reason', one => excerpt([one.reason, one.failure].filter(Boolean).join(': '), REASON_LENGTH)),
     text('Body', one => html`<${Content} of=${of} message=${one} />`),
-    text(
-      '',
-      one =>
-        one.state !== 'in-flight' &&
-        html`<span class="acts">${messageActions(of, one, operates).map(action => html`<${Action} action=${action} />`)}</span>`,
-    ),
-  ]} />
-  <${Pages} cursor=${page.cursor} /><//>`;
+    text('', one => one.state !== 'in-flight' && html`<span class="acts">${buttons(one)}</span>`),
+  ];
+  const none = page.problem ?? (page.cursor ? 'No match so far. The next page continues the search.' : 'No messages.');
+  return html`<${Panel} title="Browse messages" get=${`${of}/messages`} query=${{state, group, cursor, bodies: true}}>
+    <div class="filters">
+      <label>State <select value=${state || ''} onChange=${event => filter({state: event.target.value})}>
+        <option value="">any</option>${MESSAGE_STATES.map(one => html`<option value=${one}>${words(one)}</option>`)}
+      </select></label>
+      <${FilterField} id="group" label="Message group" />
+      <${Lookup} queue=${queue} /></div>
+    <${Table} fixed rows=${page.messages ?? []} none=${none} columns=${columns} />
+    <${Pages} cursor=${page.cursor} /><//>`;
+}

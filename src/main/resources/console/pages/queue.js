@@ -9,12 +9,14 @@ import {Charts} from '../parts/charts.js';
 import {Action} from '../parts/dialog.js';
 import {Pages} from '../parts/filters.js';
 import {age, count, Table, text} from '../parts/table.js';
-import {pause, paused, purge, resume} from './controls.js';
+import {Controls, paused} from './controls.js';
 import {DeadLetters, readDeadLetters} from './dead-letters.js';
-import {MessageGroups, readGroups} from './message-groups.js';
-import {Messages, readMessages, sendMessage, waitsFor} from './messages.js';
+import {BlockedGroups, MessageGroups, readGroups} from './message-groups.js';
+import {Messages, readMessages, waitsFor} from './messages.js';
 import {createSchedule, scheduleQuery, Schedules} from './schedules.js';
-import {deleteResource, editResource, patterns, Settings, whileFull} from './settings.js';
+import {sendMessage} from './sending.js';
+import {patterns} from './setting-kinds.js';
+import {deleteResource, editResource, Settings, whileFull} from './settings.js';
 
 /** A panel that cannot be read shows the cause, and leaves the rest of the page usable. @param {Error} error */
 const unavailable = error => ({problem: error.message});
@@ -23,20 +25,64 @@ const unavailable = error => ({problem: error.message});
 const canSchedule = ({shards, session}) => shards === 1 && !session;
 
 /** @param {{of: string, page: any}} props */
-const Consumers = ({
-  of,
-  page: {consumers = [], missingNodes = [], cursor, problem},
-}) => html`<${Panel} title="Consumers" get=${`${of}/consumers`}>
+const Consumers = ({of, page: {consumers = [], missingNodes = [], cursor, problem}}) => html`
+  <${Panel} title="Consumers" get=${`${of}/consumers`}>
   ${missingNodes.length > 0 && html`<${Warning}>Consumers at ${missingNodes.join(', ')} are not included.<//>`}
-  <${Table} fixed rows=${consumers} id=${one => one.consumer} none=${problem ?? 'No consumer is waiting or has received recently.'} columns=${[
-    text('Consumer', one => one.consumer || muted('unnamed')),
-    text('Nodes', one => one.nodes.join(', ')),
-    text('Addresses', one => one.addresses.join(', ')),
-    count('Waiting receives', 'waiting'),
-    count('In flight', 'inFlight'),
-    age('Last receive', one => (one.waiting > 0 ? undefined : one.idleMillis)),
-  ]} />
+  <${Table} fixed rows=${consumers} id=${one => one.consumer}
+    none=${problem ?? 'No consumer is waiting or has received recently.'} columns=${[
+      text('Consumer', one => one.consumer || muted('unnamed')),
+      text('Nodes', one => one.nodes.join(', ')),
+      text('Addresses', one => one.addresses.join(', ')),
+      count('Waiting receives', 'waiting'),
+      count('In flight', 'inFlight'),
+      age('Last receive', one => (one.waiting > 0 ? undefined : one.idleMillis)),
+    ]} />
   <${Pages} id="consumerCursor" cursor=${cursor} /><//>`;
+
+/** @param {{stats: any}} props */
+function Summary({stats}) {
+  const {ready, inFlight, dead, pauseRemainingMillis, unavailable: shards} = stats;
+  const rest = pauseRemainingMillis > 0 && html` for another <${Countdown} of=${pauseRemainingMillis} />`;
+  return html`<p class="lead">
+    ${counted(ready, 'message')} ready, ${number(inFlight)} in flight${dead > 0 && `, ${number(dead)} dead`}.
+    ${paused(stats) && html` <${Mark} kind="warn">${paused(stats)} paused<//>${rest}.`}
+    ${ready > 0 && stats.waitReason && !stats.receivingPaused && html` Deliveries wait for ${waitsFor(stats)}.`}
+    ${shards.length > 0 && ` The counts exclude unavailable shards: ${shards.join(', ')}.`}</p>`;
+}
+
+/** @param {{settings: any, writes: boolean}} props */
+function FullQueue({settings, writes}) {
+  const limits = ['messagesMax', 'bytesMax', ...(settings.topic ? ['whenFull'] : [])];
+  return html`<p class="trouble">
+    This queue is full, so ${whileFull(settings)}. Add consumers, purge messages, or raise its limits.
+    ${writes && html` <${Action} action=${editResource('queue', settings, limits)}>Change limits<//>`}</p>`;
+}
+
+/** @param {any} settings */
+const Notes = ({topic, match, warnings, session}) => html`
+  ${topic && html`<p>Subscribes to <${Link} to=${['topics', topic]} /> with <code>${patterns(match)}</code>.</p>`}
+  ${warnings?.map(sentence => html`<${Warning}>${sentence}<//>`)}
+  ${session && html`<p>Temporary: it is deleted when the session <${Session} of=${session} /> ends.</p>`}`;
+
+/** @param {{of: string, stats: any, settings: any}} props */
+const Statistics = ({of, stats, settings}) => html`<${Panel} title="Statistics" get=${`${of}/stats`}>
+  <${Facts} of=${[
+    ['Delayed', number(stats.delayed)],
+    ['Oldest receivable', stats.oldestReadyMillis > 0 && html`<${Ago} of=${stats.oldestReadyMillis} />`],
+    ['Oldest blocked', stats.oldestBlockedMillis > 0 && html`<${Ago} of=${stats.oldestBlockedMillis} />`],
+    ['Size', bytes(stats.bytes)],
+    ['Limit used', `${stats.usedPercent} %`],
+    ['Consumers waiting', number(stats.waiters)],
+    ['Sent', number(stats.counts.sent)],
+    ['Acknowledged', number(stats.counts.acked)],
+    ['Failed', number(stats.counts.failed)],
+    ['Redriven', number(stats.counts.redriven)],
+    ['Throttled groups', settings.groupRate && number(stats.throttledGroups)],
+    ['Paused groups', stats.pausedGroups > 0 && number(stats.pausedGroups)],
+    ['Full groups', stats.fullGroups > 0 && number(stats.fullGroups)],
+    ['Missed publications', settings.topic && number(stats.counts.skipped)],
+    ['Shard leaders', stats.shards.map(shard => shard.leader ?? 'none').join(', ')],
+  ]} /><//>`;
 
 /** @type {Page} */
 export const queuePage = {
@@ -53,67 +99,44 @@ export const queuePage = {
     const reads = hasRole('writer', 'queue', queue);
     const [past, groups, page, dead, schedules] = await Promise.all([
       readHistory(`${of}/history`, read),
-      readGroups(of, stats, reads, read).catch(unavailable),
-      reads && readMessages(of, query, read),
-      readDeadLetters(of, reads && stats.dead > 0, read),
+      readGroups(of, stats, query, reads, read).catch(unavailable),
+      reads && readMessages(of, query, read).catch(unavailable),
+      readDeadLetters(of, stats, reads, read).catch(unavailable),
       canSchedule(settings) ? read(`${of}/schedules`, scheduleQuery(query)).catch(unavailable) : {},
     ]);
     return {of, stats, reads, settings, consumers, past, groups, page, dead, schedules};
   },
 
-  toolbar: ({stats, settings, reads}, {names: [queue]}) => html`
-    ${
+  toolbar: ({stats, settings, reads}, {names: [queue]}) => {
+    const total = stats.ready + stats.inFlight + stats.delayed + stats.dead;
+    const content = `${counted(total, 'message')}, with any schedules`;
+    return [
       reads &&
-      html`<${Action} action=${sendMessage(queue)} primary>Send message<//><${Action} action=${editResource('queue', settings)}>Edit settings<//>
-      ${canSchedule(settings) && html`<${Action} action=${createSchedule(queue)}>Add schedule<//>`}`
-    }
-    ${
+        html`<${Action} action=${sendMessage(queue)} primary>Send message<//>
+          <${Action} action=${editResource('queue', settings)}>Edit settings<//>
+          ${canSchedule(settings) && html`<${Action} action=${createSchedule(queue)}>Add schedule<//>`}`,
       hasRole('operator', 'queue', queue) &&
-      html`<${Action} action=${paused(stats) ? resume(queue) : pause(settings)} /><${Action} action=${purge(queue)} />
-      <${Action} action=${deleteResource('queue', settings, `${counted(stats.ready + stats.inFlight + stats.delayed + stats.dead, 'message')}, with any schedules`)} />`
-    }`,
+        html`<${Controls} settings=${settings} stats=${stats} />
+          <${Action} action=${deleteResource('queue', settings, content)} />`,
+    ];
+  },
 
   view: ({of, stats, reads, settings, consumers, past, groups, page, dead, schedules}, {query}) => {
-    const {queue, counts} = stats;
+    const {queue} = stats;
     const operates = hasRole('operator', 'queue', queue);
-    const stopped = paused(stats);
+    const charts = [CHARTS.backlog, CHARTS.messageRates, CHARTS.oldestMessage];
     return html`
-    <p class="lead">${counted(stats.ready, 'message')} ready, ${number(stats.inFlight)} in flight${stats.dead > 0 && `, ${number(stats.dead)} dead`}.
-      ${stopped && html` <${Mark} kind="warn">${stopped} paused<//>${stats.pauseRemainingMillis > 0 && html` for another <${Countdown} of=${stats.pauseRemainingMillis} />`}.`}
-      ${stats.ready > 0 && stats.waitReason && !stats.receivingPaused && html` Deliveries wait for ${waitsFor(stats)}.`}
-      ${stats.unavailable.length > 0 && ` The counts exclude unavailable shards: ${stats.unavailable.join(', ')}.`}</p>
-    ${
-      stats.full &&
-      html`<p class="trouble">This queue is full, so ${whileFull(settings)}. Add consumers, purge messages, or raise its limits.
-      ${reads && html` <${Action} action=${editResource('queue', settings, ['messagesMax', 'bytesMax', ...(settings.topic ? ['whenFull'] : [])])}>Change limits<//>`}</p>`
-    }
-    ${settings.topic && html`<p>Subscribes to <${Link} to=${['topics', settings.topic]} /> with <code>${patterns(settings.match)}</code>.</p>`}
-    ${settings.warnings?.map(sentence => html`<${Warning}>${sentence}<//>`)}
-    ${settings.session && html`<p>Temporary: it is deleted when the session <${Session} of=${settings.session} /> ends.</p>`}
+    <${Summary} stats=${stats} />
+    ${stats.full && html`<${FullQueue} settings=${settings} writes=${reads} />`}
+    <${Notes} ...${settings} />
     <${DeadLetters} queue=${queue} of=${of} dead=${dead} total=${stats.dead} reads=${reads} operates=${operates} />
-    <${Charts} of=${`${of}/history`} history=${past} charts=${[CHARTS.backlog, CHARTS.messageRates, CHARTS.oldestMessage]} />
+    <${Charts} of=${`${of}/history`} history=${past} charts=${charts} />
     <${MessageGroups} of=${of} settings=${settings} groups=${groups} reads=${reads} operates=${operates} />
+    <${BlockedGroups} of=${of} queue=${queue} groups=${groups} reads=${reads} />
     <${Schedules} of=${of} page=${schedules} query=${query} writes=${reads} />
     <${Consumers} of=${of} page=${consumers} />
     ${reads && html`<${Messages} queue=${queue} of=${of} page=${page} query=${query} operates=${operates} />`}
-    <${Panel} title="Statistics" get=${`${of}/stats`}>
-      <${Facts} of=${[
-        ['Delayed', number(stats.delayed)],
-        ['Oldest receivable', stats.oldestReadyMillis > 0 && html`<${Ago} of=${stats.oldestReadyMillis} />`],
-        ['Oldest blocked', stats.oldestBlockedMillis > 0 && html`<${Ago} of=${stats.oldestBlockedMillis} />`],
-        ['Size', bytes(stats.bytes)],
-        ['Limit used', `${stats.usedPercent} %`],
-        ['Consumers waiting', number(stats.waiters)],
-        ['Sent', number(counts.sent)],
-        ['Acknowledged', number(counts.acked)],
-        ['Failed', number(counts.failed)],
-        ['Redriven', number(counts.redriven)],
-        ['Throttled groups', settings.groupRate && number(stats.throttledGroups)],
-        ['Paused groups', stats.pausedGroups > 0 && number(stats.pausedGroups)],
-        ['Full groups', stats.fullGroups > 0 && number(stats.fullGroups)],
-        ['Missed publications', settings.topic && number(counts.skipped)],
-        ['Shard leaders', stats.shards.map(shard => shard.leader ?? 'none').join(', ')],
-      ]} /><//>
+    <${Statistics} of=${of} stats=${stats} settings=${settings} />
     <${Settings} kind="queue" definition=${settings} />`;
   },
 };

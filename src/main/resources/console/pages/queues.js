@@ -13,7 +13,10 @@ import {createButton} from './settings.js';
 const RATE_MILLIS_MIN = 1000;
 const RATE_MILLIS_MAX = 30000;
 
-/** The counters and rates of the previous read, by queue. @type {Map<string, {at: number, counts: any, sent?: number, acked?: number}>} */
+/**
+ * The counters and rates of the previous read, by queue.
+ * @type {Map<string, {at: number, counts: any, sent?: number, acked?: number}>}
+ */
 let previous = new Map();
 
 /** Adds each queue's rates since the previous read. @param {any[]} rows */
@@ -84,9 +87,7 @@ const list = listing({
     text('State', State),
     text(
       'Schedules',
-      one =>
-        one.stats.schedules > 0 &&
-        html`<${Link} to=${['schedules']} query=${{prefix: one.queue}}>${one.stats.schedules}<//>`,
+      one => one.stats.schedules > 0 && html`<${Link} to=${['schedules', one.queue]}>${one.stats.schedules}<//>`,
     ),
     count('Ready', one => one.stats.ready),
     count('In flight', one => one.stats.inFlight),

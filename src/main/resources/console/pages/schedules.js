@@ -7,7 +7,7 @@ import {Action, filled} from '../parts/dialog.js';
 import {FilterField, Pages} from '../parts/filters.js';
 import {marked} from '../parts/marks.js';
 import {count, Table, text} from '../parts/table.js';
-import {MESSAGE_FIELDS, parseMessage} from './messages.js';
+import {MESSAGE_FIELDS, messageLink, parseMessage} from './sending.js';
 import {changedMeanwhile, onConflict} from './settings.js';
 
 const SKIP_REASONS = {
@@ -24,10 +24,10 @@ export const scheduleQuery = ({schedule, scheduleCursor}) => ({prefix: schedule,
 export const createSchedule = queue => ({
   title: `Add a schedule to ${queue}`,
   fields: [
-    {id: 'name', label: 'Name', required: true},
-    {id: 'cron', label: 'Cron expression', hint: 'Such as 30 2 * * * or @daily.', narrow: true},
-    {id: 'zone', label: 'Time zone', example: 'UTC', hint: 'Such as Europe/Berlin.', narrow: true},
-    {id: 'every', label: 'Or an interval', hint: 'Such as 5m.', narrow: true},
+    {id: 'name', label: 'Name', required: true, trim: true},
+    {id: 'cron', label: 'Cron expression', hint: 'Such as 30 2 * * * or @daily.', trim: true, narrow: true},
+    {id: 'zone', label: 'Time zone', example: 'UTC', hint: 'Such as Europe/Berlin.', trim: true, narrow: true},
+    {id: 'every', label: 'Or an interval', hint: 'Such as 5m.', trim: true, narrow: true},
     {
       id: 'overlap',
       label: 'Overlap',
@@ -35,7 +35,7 @@ export const createSchedule = queue => ({
       hint: 'If the last message is unfinished.',
       narrow: true,
     },
-    {id: 'catchUp', label: 'Maximum lateness', example: '1h', narrow: true},
+    {id: 'catchUp', label: 'Maximum lateness', example: '1h', trim: true, narrow: true},
     ...MESSAGE_FIELDS.filter(({id}) => id !== 'deduplicationId'),
   ],
   verb: 'Add',
@@ -52,17 +52,20 @@ export const createSchedule = queue => ({
 /** @param {any} definition @returns {Question[]} */
 export function actions({queue, schedule, paused, version}) {
   const of = () => path`/queues/${queue}/schedules/${schedule}`;
+  const affects = [`The schedule ${schedule} of the queue ${queue}`];
   const toggle = paused ? 'Resume' : 'Pause';
   return [
     {
       title: `Run ${schedule} now`,
       text: 'This sends its message once, in addition to the scheduled times.',
+      affects,
       verb: 'Run now',
-      run: async () => `Message ${(await call('POST', `${of()}/run`)).id} was sent.`,
+      run: async () => html`Message ${messageLink(queue, (await call('POST', `${of()}/run`)).id)} was sent.`,
     },
     {
       title: `${toggle} ${schedule}`,
       text: 'The occurrences during a pause are not sent afterwards.',
+      affects,
       verb: toggle,
       run: async () => {
         await call('POST', `${of()}/${toggle.toLowerCase()}`);
@@ -72,6 +75,7 @@ export function actions({queue, schedule, paused, version}) {
     {
       title: 'Delete the schedule',
       text: 'Its messages remain in the queue. An application that declares it at startup will create it again.',
+      affects,
       name: schedule,
       verb: 'Delete',
       danger: true,
@@ -83,10 +87,14 @@ export function actions({queue, schedule, paused, version}) {
   ];
 }
 
-/** A time in the schedule's zone, with UTC as a tooltip. The offset distinguishes the passes of a repeated hour. @param {string} at */
+/**
+ * A time in the schedule's zone, with UTC as a tooltip. The offset distinguishes the passes of a repeated hour.
+ * @param {string} at
+ */
 export function time(at) {
   const [, day, clock, offset] = /^(.*)T([\d:]{8})[.\d]*Z?(.*)$/.exec(at) ?? [];
-  return html`<div title=${new Date(at).toISOString()}><span class="figure">${day} ${clock}</span>${offset && html` <small class="figure">${offset}</small>`}</div>`;
+  return html`<div title=${new Date(at).toISOString()}><span class="figure">${day} ${clock}</span>
+    ${offset && html` <small class="figure">${offset}</small>`}</div>`;
 }
 
 /** @param {any} schedule */
@@ -107,18 +115,21 @@ export function State({paused, blocked, consecutiveSkips}) {
   return html`<${Mark} kind=${!fact ? 'good' : blocked && !paused ? 'warn' : 'off'}>${fact || 'active'}<//>`;
 }
 
+const skipCount = ([reason, times]) => times > 0 && html`<small class="tag">${words(reason)}: ${number(times)}</small>`;
+
 /** @param {any} schedule */
 export const Skips = ({lastSkip, skipped}) =>
   lastSkip &&
   html`${time(lastSkip.scheduledAt)}${SKIP_REASONS[lastSkip.reason] ?? words(lastSkip.reason)}
-  <div class="tags">${Object.entries(skipped).map(([reason, times]) => times > 0 && html`<small class="tag">${words(reason)}: ${number(times)}</small>`)}</div>`;
+  <div class="tags">${Object.entries(skipped).map(skipCount)}</div>`;
 
 /** @param {(schedule: any) => boolean} writes whether the key may change the schedule */
 export const scheduleColumns = writes => [
   text(
     'Schedule',
     one =>
-      html`<${Link} to=${['schedules', one.queue, one.schedule]} />${one.principal && html`<div><small>by ${one.principal}</small></div>`}`,
+      html`<${Link} to=${['schedules', one.queue, one.schedule]} />
+        ${one.principal && html`<div><small>by ${one.principal}</small></div>`}`,
   ),
   text('State', one => marked(State(one), {kind: 'queue', name: one.queue, schedule: one.schedule})),
   text('When', When),
@@ -134,14 +145,18 @@ export const scheduleColumns = writes => [
   ),
 ];
 
-/** @param {{of: string, page: {schedules?: any[], cursor?: string, problem?: string}, query: Query, writes: boolean}} props */
+/**
+ * @param {{of: string, page: {schedules?: any[], cursor?: string, problem?: string}, query: Query, writes: boolean}}
+ * props
+ */
 export function Schedules({of, page: {schedules = [], cursor, problem}, query, writes}) {
   const partial = Boolean(cursor || query.scheduleCursor) || query.schedule !== undefined;
   return (
     (schedules.length > 0 || partial || problem) &&
     html`<${Panel} title="Schedules" get=${`${of}/schedules`} query=${scheduleQuery(query)}>
     ${partial && html`<div class="filters"><${FilterField} id="schedule" label="Prefix" /></div>`}
-    <${Table} fixed rows=${schedules} id=${one => one.schedule} none=${problem ?? 'Nothing matches.'} columns=${scheduleColumns(() => writes)} />
+    <${Table} fixed rows=${schedules} id=${one => one.schedule} none=${problem ?? 'Nothing matches.'}
+      columns=${scheduleColumns(() => writes)} />
     <${Pages} id="scheduleCursor" cursor=${cursor} /><//>`
   );
 }

@@ -8,13 +8,17 @@ const TYPING_MILLIS = 250;
 
 let reload = 0;
 
+/** @param {string} id */
+const isCursor = id => /cursor$/i.test(id);
+
 /**
  * Changes filters without a new step in the browser's history.
  * @param {Record<string, string>} changes
  * @param {number} [delay] before the reload
  */
 export function filter(changes, delay = 0) {
-  const place = {...app.place, query: {...app.place.query, cursor: '', scheduleCursor: '', ...changes}};
+  const kept = Object.entries(app.place.query).filter(([id]) => !isCursor(id));
+  const place = {...app.place, query: {...Object.fromEntries(kept), ...changes}};
   history.replaceState(null, '', to([place.page, ...place.names], place.query));
   app.place = place;
   redraw();
@@ -35,7 +39,7 @@ const addressField = id =>
 /** The filters of the address. They stand in for the form of a page that the server has refused to load with them. */
 export function AddressFilters() {
   const {page, names, query} = app.place;
-  const ids = Object.keys(query).filter(id => query[id] || !/cursor$/i.test(id));
+  const ids = Object.keys(query);
   return (
     ids.length > 0 &&
     html`<form class="filters" role="search" onSubmit=${event => event.preventDefault()}>
