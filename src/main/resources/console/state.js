@@ -48,6 +48,7 @@ export function notify(content) {
   clearInterval(noticeTimer);
   noticeTimer = setInterval(() => {
     if (!document.querySelector('.notice:hover, .notice:focus-within')) {
+      clearInterval(noticeTimer);
       app.notice = '';
     }
   }, NOTICE_MILLIS);

@@ -49,7 +49,10 @@ async function redriveIds(of, ids, report) {
 export const retryMessages = (of, ids, cause) => ({
   title: ids.length === 1 ? `Retry message ${ids[0]}` : `Retry ${number(ids.length)} messages`,
   text: `These dead letters become ${EFFECT}`,
-  affects: [...(cause ? [`Failure: ${cause}`] : []), `Ids: ${ids.join(', ')}`],
+  affects: [
+    ...(cause ? [`Failure: ${cause}`] : []),
+    html`Ids:${ids.map(id => html` <code class="figure">${id}</code>`)}`,
+  ],
   verb: 'Retry',
   run: (_values, _edited, report) => redriveIds(of, ids, report),
 });
