@@ -3,7 +3,9 @@ package io.holdfast.web.routing;
 import java.io.StringWriter;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationContext;
@@ -15,7 +17,7 @@ import tools.jackson.databind.util.RawValue;
 
 /**
  * Reads a user's value, into which Holdfast does not look. An object or array becomes a single node with its compact
- * text, because a tree would take many times the memory. That node is written like the tree.
+ * text, because a tree would take many times the memory. Numbers keep their notation.
  */
 public final class OpaqueJson extends ValueDeserializer<JsonNode> {
 
@@ -23,7 +25,7 @@ public final class OpaqueJson extends ValueDeserializer<JsonNode> {
 
     @Override
     public JsonNode deserialize(JsonParser parser, DeserializationContext context) {
-        return parser.currentToken().isStructStart() ? copy(parser, _ -> {}) : context.readTree(parser);
+        return isCopied(parser.currentToken()) ? copy(parser, _ -> {}) : context.readTree(parser);
     }
 
     @Override
@@ -36,21 +38,36 @@ public final class OpaqueJson extends ValueDeserializer<JsonNode> {
         return null;
     }
 
+    /** Whether a value that begins with this token is kept as text. */
+    static boolean isCopied(JsonToken first) {
+        return first.isStructStart() || first.isNumeric();
+    }
+
     /**
-     * Copies the object or array at whose start the parser is.
+     * Copies the object, array or number at whose start the parser is.
      *
      * @param check is called at each token
      */
     static JsonNode copy(JsonParser parser, Consumer<JsonParser> check) {
         var text = new StringWriter();
         try (var generator = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
-            generator.copyCurrentEventExact(parser);
+            copyToken(parser, generator);
             while (!generator.streamWriteContext().inRoot()) {
                 var unused = parser instanceof MeteredParser metered ? metered.nextOpaqueToken() : parser.nextToken();
                 check.accept(parser);
-                generator.copyCurrentEventExact(parser);
+                copyToken(parser, generator);
             }
         }
         return JsonNodeFactory.instance.rawValueNode(new RawValue(text.toString()));
+    }
+
+    private static void copyToken(JsonParser parser, JsonGenerator generator) {
+        if (parser.currentToken().isNumeric()) {
+            var notation = parser.getString();
+            var unused = parser.getNumberValueExact(); // rejects an exponent that is out of range
+            generator.writeNumber(notation);
+        } else {
+            generator.copyCurrentEventExact(parser);
+        }
     }
 }

@@ -33,8 +33,9 @@ public final class StoredJson {
                 return null;
             }
             checkPortable(parser);
-            JsonNode value =
-                    first.isStructStart() ? OpaqueJson.copy(parser, StoredJson::inspect) : parser.readValueAsTree();
+            JsonNode value = OpaqueJson.isCopied(first)
+                    ? OpaqueJson.copy(parser, StoredJson::inspect)
+                    : parser.readValueAsTree();
             return parser.nextToken() == null ? value : null;
         } catch (JacksonException _) {
             return null;

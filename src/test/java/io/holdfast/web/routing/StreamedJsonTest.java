@@ -11,10 +11,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockHttpServletResponse;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** JSON that is processed without a tree gives the same bytes as Jackson's tree, because those are stored and hashed. */
+/** JSON that is processed without a tree has the content of Jackson's tree, and the same bytes where they are hashed. */
 class StreamedJsonTest {
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
@@ -51,6 +53,9 @@ class StreamedJsonTest {
             "😀",
             "\\ud83d\\ude00");
 
+    record Message(
+            @JsonDeserialize(using = OpaqueJson.class) JsonNode body) {}
+
     private final Random random = new Random(1);
 
     private String value(int depth) {
@@ -86,14 +91,27 @@ class StreamedJsonTest {
     }
 
     @Test
-    void opaqueValueIsWrittenLikeItsTree() {
+    void opaqueValueHasTheContentOfItsTree() {
         for (int i = 0; i < 2_000; i++) {
             var json = value(4).getBytes(UTF_8);
 
             var opaque = StoredJson.parse(MAPPER, ByteBuffer.wrap(json));
 
-            assertThat(new String(MAPPER.writeValueAsBytes(opaque), UTF_8))
-                    .isEqualTo(new String(MAPPER.writeValueAsBytes(MAPPER.readTree(json)), UTF_8));
+            assertThat(MAPPER.readTree(MAPPER.writeValueAsBytes(opaque)).toString())
+                    .isEqualTo(MAPPER.readTree(json).toString());
+        }
+    }
+
+    @Test
+    void numbersKeepTheirNotation() {
+        for (var scalar : SCALARS) {
+            for (var json : List.of(scalar, "{\"a\":[" + scalar + "]}")) {
+                var stored = StoredJson.parse(MAPPER, ByteBuffer.wrap(json.getBytes(UTF_8)));
+                var sent = MAPPER.readValue("{\"body\":" + json + "}", Message.class);
+
+                assertThat(MAPPER.writeValueAsString(stored)).isEqualTo(json);
+                assertThat(MAPPER.writeValueAsString(sent.body())).isEqualTo(json);
+            }
         }
     }
 
