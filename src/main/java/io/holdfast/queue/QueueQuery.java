@@ -66,7 +66,9 @@ public sealed interface QueueQuery<A extends QueueQueryResult> extends RemoteQue
             /** The groups that have reached their limit, by name. Requires {@link FeatureBound#SCHEDULE_RUNS}. */
             FULL,
             /** The group that has most of a large backlog. Only for local reads: nodes of level 8 cannot decode it. */
-            DOMINANT
+            DOMINANT,
+            /** Like {@link #LARGEST}, by the messages in all states. Requires {@link FeatureBound#SAFE_DEFAULTS}. */
+            MOST_MESSAGES
         }
 
         public Groups(Shard shard, String after, int limit) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 
 /** Answers the queries about the message groups of a shard. Each scans a bounded number and changes nothing. */
 final class GroupQueries {
@@ -27,7 +28,8 @@ final class GroupQueries {
             case ALL -> byName(query, _ -> true);
             case FULL -> byName(query, state.groups::isFull);
             case PAUSED -> paused(query);
-            case LARGEST -> largest(query);
+            case LARGEST -> largest(query, MessageGroup::ready);
+            case MOST_MESSAGES -> largest(query, group -> group.members);
             case DOMINANT -> dominant();
         };
     }
@@ -55,10 +57,10 @@ final class GroupQueries {
                 views, views.size() < names.size() ? views.getLast().group() : "");
     }
 
-    private GroupViews largest(QueueQuery.Groups query) {
+    private GroupViews largest(QueueQuery.Groups query, ToIntFunction<MessageGroup> size) {
         var scanned = scan(query.after());
         var views = scanned.stream()
-                .sorted(Comparator.comparingInt(MessageGroup::ready).reversed())
+                .sorted(Comparator.comparingInt(size).reversed())
                 .limit(query.limit())
                 .map(group -> view(group.name))
                 .toList();

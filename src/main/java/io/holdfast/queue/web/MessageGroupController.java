@@ -22,6 +22,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
@@ -38,7 +39,8 @@ import org.springframework.web.bind.annotation.RestController;
 class MessageGroupController {
 
     private static final String BY_NAME = "name";
-    private static final String BY_SIZE = "-ready";
+    private static final String BY_READY = "-ready";
+    private static final String BY_MESSAGES = "-messages";
 
     private final ShardRouter shardRouter;
 
@@ -60,7 +62,9 @@ class MessageGroupController {
                     @RequestParam(required = false)
                     @Nullable
                     String cursor,
-            @Parameter(description = "`name`, the default, or `-ready` for one page with the largest backlogs")
+            @Parameter(
+                            description =
+                                    "`name`, the default, or for one page with the largest groups `-ready` or `-messages`, which counts all states")
                     @RequestParam(required = false)
                     @Nullable
                     String sort,
@@ -83,15 +87,27 @@ class MessageGroupController {
         if (sort == null || sort.equals(BY_NAME)) {
             return page(found, row == null ? "" : row, rows, selection);
         }
-        if (!sort.equals(BY_SIZE)) {
-            throw ProblemException.badRequest("\"sort\" must be name or -ready, not " + RequestInput.quoted(sort));
-        }
+        var order = order(sort);
         if (selection != Selection.ALL || row != null) {
             throw ProblemException.badRequest(
-                    "sort=-ready returns a single page of all groups; omit \"cursor\", \"paused\" and \"full\"");
+                    "sort=" + sort + " returns a single page of all groups; omit \"cursor\", \"paused\" and \"full\"");
         }
-        var ofShards = shardRouter.each(ShardRouter.of(found), shard -> largest(found, shard, rows));
-        return new GroupPageView(largest(ofShards.stream().flatMap(List::stream), rows), null);
+        var ofShards = shardRouter.each(ShardRouter.of(found), shard -> largest(found, shard, order, rows));
+        return new GroupPageView(largest(ofShards.stream().flatMap(List::stream), order, rows), null);
+    }
+
+    private Selection order(String sort) {
+        if (sort.equals(BY_READY)) {
+            return Selection.LARGEST;
+        }
+        if (!sort.equals(BY_MESSAGES)) {
+            throw ProblemException.badRequest(
+                    "\"sort\" must be name, -ready or -messages, not " + RequestInput.quoted(sort));
+        }
+        if (!shardRouter.supports(FeatureBound.SAFE_DEFAULTS)) {
+            throw new FeatureMissingException("sort=-messages is accepted once every node runs this version");
+        }
+        return Selection.MOST_MESSAGES;
     }
 
     private Selection selection(boolean paused, boolean full) {
@@ -107,21 +123,23 @@ class MessageGroupController {
         return Selection.FULL;
     }
 
-    private List<GroupView> largest(QueueDefinition queue, Shard shard, int limit) {
+    private List<GroupView> largest(QueueDefinition queue, Shard shard, Selection order, int limit) {
         List<GroupView> largest = List.of();
         var after = "";
         do {
-            var page = ask(queue, new Groups(shard, after, limit, Selection.LARGEST));
+            var page = ask(queue, new Groups(shard, after, limit, order));
             var candidates = page.groups().stream().map(group -> view(queue, shard.number(), group));
-            largest = largest(Stream.concat(largest.stream(), candidates), limit);
+            largest = largest(Stream.concat(largest.stream(), candidates), order, limit);
             after = page.next();
         } while (!after.isEmpty());
         return largest;
     }
 
-    private static List<GroupView> largest(Stream<GroupView> groups, int limit) {
-        return groups.sorted(
-                        Comparator.comparingLong(GroupView::ready).reversed().thenComparing(GroupView::group))
+    private static List<GroupView> largest(Stream<GroupView> groups, Selection order, int limit) {
+        ToLongFunction<GroupView> size = order == Selection.LARGEST
+                ? GroupView::ready
+                : group -> group.ready() + group.inFlight() + group.delayed() + group.dead();
+        return groups.sorted(Comparator.comparingLong(size).reversed().thenComparing(GroupView::group))
                 .limit(limit)
                 .toList();
     }

@@ -183,6 +183,9 @@ final class QueueStatsResponses {
             @Schema(description = "Time until the pause ends; 0 if the queue is paused indefinitely or not paused")
             long pauseRemainingMillis,
 
+            @Schema(description = "The `task` of the running redrive; absent if there is none") @Nullable
+            String redriveTask,
+
             @Schema(description = "Receives that are waiting on any node")
             long waiters,
 
@@ -227,6 +230,12 @@ final class QueueStatsResponses {
                     any(all, ShardView::sendingPaused),
                     any(all, ShardView::receivingPaused),
                     most(all, ShardView::pauseEndsMillis),
+                    all.stream()
+                            .map(ShardView::redrive)
+                            .filter(Objects::nonNull)
+                            .map(RedriveView::task)
+                            .findFirst()
+                            .orElse(null),
                     waiters.count(),
                     waiters.missingNodes(),
                     CountsView.of(all.stream().map(ShardView::counts).toList()),

@@ -128,6 +128,18 @@ class GroupManagementTest {
     }
 
     @Test
+    void sortByMessagesCountsDelayedOnesInEveryShard() {
+        api.put("q", "{'shards':2}");
+        List.of("a", "a", "b", "b", "c", "c", "d", "d").forEach(this::send);
+        for (int i = 0; i < 3; i++) {
+            api.post("queues/$q/messages?group=later&delay=1h", "1");
+        }
+
+        assertThat(groups("sort=-ready&limit=1", "group")).containsExactly("a");
+        assertThat(groups("sort=-messages&limit=1", "group")).containsExactly("later");
+    }
+
+    @Test
     void redriveByIdsTouchesOnlyTheListedDeadLetters() {
         api.put("q", "{'shards':3}");
         var dead = Stream.of("a", "b", "c", "d").map(this::deadLetter).toList();

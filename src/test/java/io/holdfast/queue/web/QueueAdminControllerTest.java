@@ -312,10 +312,12 @@ class QueueAdminControllerTest {
         assertThat(again.text()).isEqualTo(first.text());
         assertThat(http.post(queue + "/redrive", "{}").code()).isEqualTo("redrive-busy");
         assertThat(http.get(queue + "/redrive").string("task")).isEqualTo(first.string("task"));
+        assertThat(http.get(queue + "/stats").string("redriveTask")).isEqualTo(first.string("task"));
         // A shard with one dead message completes the redrive at once.
         assertThat(http.get(queue + "/redrive").json().path("total").asInt()).isBetween(2, 60);
         assertThat(http.delete(queue + "/redrive").string("state")).isEqualTo("CANCELLED");
         assertThat(count("dead")).isPositive();
+        assertThat(http.get(queue + "/stats").json().has("redriveTask")).isFalse();
     }
 
     @Test
