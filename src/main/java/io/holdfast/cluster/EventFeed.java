@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,8 +68,16 @@ public final class EventFeed implements UsageSource {
      * An event with its id and time.
      *
      * @param millis cluster time
+     * @param wallMillis the wall-clock time of its log entry, since the Unix epoch; 0 if the entry has none
      */
-    public record FeedEvent(EventId id, long millis, Event event) {}
+    public record FeedEvent(EventId id, long millis, long wallMillis, Event event) {}
+
+    /**
+     * Consecutive events, oldest first.
+     *
+     * @param floor the position before the first of them
+     */
+    public record Window(EventId floor, List<FeedEvent> events) {}
 
     /** A ring buffer: the n-th event appended is at n modulo its length. */
     private final @Nullable FeedEvent[] ring = new FeedEvent[KEPT_MAX];
@@ -84,12 +93,12 @@ public final class EventFeed implements UsageSource {
     private boolean closed;
 
     /** Adds the events of one log entry. */
-    public synchronized void append(long index, long millis, List<Event> events) {
+    public synchronized void append(long index, long millis, long wallMillis, List<Event> events) {
         if (events.isEmpty()) {
             return;
         }
         for (int place = 0; place < events.size(); place++) {
-            add(new FeedEvent(new EventId(index, place), millis, events.get(place)));
+            add(new FeedEvent(new EventId(index, place), millis, wallMillis, events.get(place)));
         }
         wakeReaders();
     }
@@ -152,6 +161,15 @@ public final class EventFeed implements UsageSource {
             found.add(at(n));
         }
         return found;
+    }
+
+    /** The last events up to and including this one, as far as they are in the buffer. */
+    public synchronized Window upTo(EventId until, int max) {
+        long end = firstAfter(until);
+        long from = Math.max(first, end - max);
+        return new Window(
+                from == first ? floor : at(from - 1).id(),
+                LongStream.range(from, end).mapToObj(this::at).toList());
     }
 
     /** A binary search: events are ordered by id. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ElectionQueries {
 
-    /** The maximum number of candidates that one result lists; the total counts are not capped. */
+    /** The maximum number of candidates that one result lists by default; the total counts are not capped. */
     public static final int SHOWN_MAX = 100;
 
     private final ElectionTable table;
@@ -25,16 +25,21 @@ public final class ElectionQueries {
 
     /** An election with its leader and candidates. An election without a leader is vacant, and has a version too. */
     public ElectionView inspect(ElectionName name) {
-        var election = table.elections.get(name);
-        return election == null ? new ElectionView(name, table.version(name), null, List.of(), 0) : view(election);
+        return inspect(name, SHOWN_MAX);
     }
 
-    private static ElectionView view(Election election) {
+    /** An election with at most this many candidates. */
+    public ElectionView inspect(ElectionName name, int limit) {
+        var election = table.elections.get(name);
+        return election == null ? new ElectionView(name, table.version(name), null, List.of(), 0) : view(election, limit);
+    }
+
+    private static ElectionView view(Election election, int limit) {
         return new ElectionView(
                 election.name,
                 election.version,
                 election.leader,
-                election.queue.stream().limit(SHOWN_MAX).toList(),
+                election.queue.stream().limit(limit).toList(),
                 election.queue.size());
     }
 
@@ -85,7 +90,7 @@ public final class ElectionQueries {
     public List<ElectionView> list(String prefix, @Nullable ElectionName after, int limit) {
         return PrefixScan.of(table.elections, prefix, after, ElectionName::new)
                 .limit(limit)
-                .map(ElectionQueries::view)
+                .map(election -> view(election, SHOWN_MAX))
                 .toList();
     }
 

@@ -7,6 +7,7 @@ import io.holdfast.core.FencingToken;
 import io.holdfast.core.Owner;
 import io.holdfast.core.ResourceCounter;
 import io.holdfast.core.SessionId;
+import io.holdfast.core.Since;
 import io.holdfast.core.TicketId;
 import java.util.Comparator;
 import java.util.List;
@@ -188,6 +189,7 @@ public sealed interface LockCommand extends Command {
      * @param owner only the holds of owners with this name; null for all
      * @param by the actor, recorded for auditing
      * @param delayMillis how long the lock stays unavailable to others, at least
+     * @param ownerSession only the holds of owners in this session; null for all
      */
     record ForceRelease(
             LockName lock,
@@ -195,8 +197,14 @@ public sealed interface LockCommand extends Command {
             @Nullable String owner,
             String reason,
             String by,
-            long delayMillis)
+            long delayMillis,
+            @Since(FeatureBound.SAFE_DEFAULTS) @Nullable SessionId ownerSession)
             implements LockCommand {
+
+        /** Creates a command that affects the holders of all sessions. */
+        public ForceRelease(LockName lock, @Nullable FencingToken token, @Nullable String owner, String reason, String by, long delayMillis) {
+            this(lock, token, owner, reason, by, delayMillis, null);
+        }
 
         public ForceRelease {
             Owner.checkName(owner);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LockQueries {
 
-    /** The maximum number of holders or waiters that one result lists; the total counts are not capped. */
+    /** The maximum number of holders or waiters that one result lists by default; the total counts are not capped. */
     public static final int SHOWN_MAX = 100;
 
     /** How many locks one listing scans before it returns with a cursor. */
@@ -40,8 +40,13 @@ public final class LockQueries {
 
     /** A lock with its holders and waiters. A lock that is not stored is free. */
     public LockView inspect(LockName name) {
+        return inspect(name, SHOWN_MAX);
+    }
+
+    /** A lock with at most this many holders, and as many waiters. */
+    public LockView inspect(LockName name, int limit) {
         var lock = table.locks.get(name);
-        return lock == null ? new LockView(name, List.of(), List.of(), 0, 0) : view(lock);
+        return lock == null ? new LockView(name, List.of(), 0, List.of(), 0, 0) : view(lock, limit);
     }
 
     /** Whether the acquisition would have to wait for another waiter, and not only for the current holders. */
@@ -52,17 +57,18 @@ public final class LockQueries {
         });
     }
 
-    private static LockView view(Lock lock) {
+    private static LockView view(Lock lock, int limit) {
         return new LockView(
                 lock.name,
-                holders(lock),
-                lock.queue().stream().limit(SHOWN_MAX).toList(),
+                holders(lock, limit),
+                lock.holders().size(),
+                lock.queue().stream().limit(limit).toList(),
                 lock.queue().size(),
                 lock.delayedUntilMillis(LockMode.X));
     }
 
-    private static List<LockHolder> holders(Lock lock) {
-        return lock.holders().stream().limit(SHOWN_MAX).map(LockHold::view).toList();
+    private static List<LockHolder> holders(Lock lock, int limit) {
+        return lock.holders().stream().limit(limit).map(LockHold::view).toList();
     }
 
     /** The state of a ticket; null if it never existed, or ended long ago. */
@@ -120,7 +126,7 @@ public final class LockQueries {
         long delayedUntilMillis = 0;
         for (var lockRequest : waiter.wants()) {
             var lock = table.named(lockRequest.lock());
-            holders.addAll(holders(lock));
+            holders.addAll(holders(lock, SHOWN_MAX));
             delayedUntilMillis = Math.max(delayedUntilMillis, lock.delayedUntilMillis(lockRequest.mode()));
             for (var earlier : lock.firstReservedBefore(waiter, SHOWN_MAX)) {
                 if (ahead.size() < SHOWN_MAX) {
@@ -207,6 +213,24 @@ public final class LockQueries {
     /** The edges of the wait-for graph. */
     public record WaitGraph(List<WaitEdge> links, boolean isTruncated) {}
 
+    /** The waits that a lock-delay or minimum hold blocks, for locks with this prefix; at most {@link #EDGES_MAX}. */
+    public List<DelayedWait> delayedWaits(String prefix, long nowMillis) {
+        return table.tickets.waiting().stream()
+                .flatMap(waiter -> waiter.wants().stream()
+                        .filter(wanted -> wanted.lock().value().startsWith(prefix))
+                        .map(wanted -> new DelayedWait(
+                                waiter.owner(),
+                                waiter.ticket(),
+                                wanted.lock(),
+                                table.named(wanted.lock()).delayedUntilMillis(wanted.mode()))))
+                .filter(wait -> wait.untilMillis() > nowMillis)
+                .limit(EDGES_MAX)
+                .toList();
+    }
+
+    /** A wait for a lock that is unavailable until this cluster time. It need not have an edge in the wait-for graph. */
+    public record DelayedWait(Owner owner, TicketId ticket, LockName lock, long untilMillis) {}
+
     /** A deadlock by its number; null if it never existed or is no longer kept. */
     public @Nullable Deadlock deadlock(long number) {
         return deadlockResolver.record(number);
@@ -279,7 +303,7 @@ public final class LockQueries {
             scanned++;
             last = lock.name;
             if (filter.admits(lock)) {
-                found.add(view(lock));
+                found.add(view(lock, SHOWN_MAX));
             }
         }
         return new Page(found, null);

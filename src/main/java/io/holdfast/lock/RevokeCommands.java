@@ -42,6 +42,7 @@ final class RevokeCommands {
                                 command.token() == null || command.token().equals(hold.token))
                         .filter(hold -> command.owner() == null
                                 || command.owner().equals(hold.owner().name()))
+                        .filter(hold -> command.ownerSession() == null || command.ownerSession().equals(hold.owner().session()))
                         .toList();
         if (meant.isEmpty()) {
             return new Refused(Reason.NOT_HELD);

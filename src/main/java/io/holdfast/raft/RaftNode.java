@@ -143,7 +143,7 @@ final class RaftNode {
                     memory,
                     disk,
                     membership.changes(),
-                    setup.runtime().heapBytes());
+                    setup.runtime());
             Runnable onChange = () -> threads.execute(() -> logs.forEach(StateChangeLog::tick));
             var groups = new LocalGroups(
                     setup, local, storage.data(), storage.shared(), storage.budget(), dependencies, onChange);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SemaphoreQueries {
 
-    /** The maximum number of holders or waiters that one result lists; the total counts are not capped. */
+    /** The maximum number of holders or waiters that one result lists by default; the total counts are not capped. */
     public static final int SHOWN_MAX = 100;
 
     private final SemaphoreTable table;
@@ -28,22 +28,27 @@ public final class SemaphoreQueries {
 
     /** A semaphore with its holders and waiters; null if it does not exist. */
     public @Nullable SemaphoreView inspect(SemaphoreName name) {
-        var semaphore = table.semaphores.get(name);
-        return semaphore == null ? null : view(semaphore);
+        return inspect(name, SHOWN_MAX);
     }
 
-    private static SemaphoreView view(Semaphore semaphore) {
+    /** A semaphore with at most this many holders, and as many waiters; null if it does not exist. */
+    public @Nullable SemaphoreView inspect(SemaphoreName name, int limit) {
+        var semaphore = table.semaphores.get(name);
+        return semaphore == null ? null : view(semaphore, limit);
+    }
+
+    private static SemaphoreView view(Semaphore semaphore, int limit) {
         return new SemaphoreView(
                 semaphore.name,
                 semaphore.permits,
                 semaphore.held(),
                 semaphore.drained,
                 semaphore.holds().stream()
-                        .limit(SHOWN_MAX)
+                        .limit(limit)
                         .map(SemaphoreHold::view)
                         .toList(),
                 semaphore.holds().size(),
-                semaphore.queue().stream().limit(SHOWN_MAX).toList(),
+                semaphore.queue().stream().limit(limit).toList(),
                 semaphore.queue().size());
     }
 
@@ -130,7 +135,7 @@ public final class SemaphoreQueries {
     public List<SemaphoreView> list(String prefix, @Nullable SemaphoreName after, int limit) {
         return PrefixScan.of(table.semaphores, prefix, after, SemaphoreName::new)
                 .limit(limit)
-                .map(SemaphoreQueries::view)
+                .map(semaphore -> view(semaphore, SHOWN_MAX))
                 .toList();
     }
 

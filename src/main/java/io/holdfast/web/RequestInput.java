@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class RequestInput {
 
     private static final int SHOWN_MAX = 40;
+    private static final int OWNERS_MAX = 10_000;
 
     private RequestInput() {}
 
@@ -166,11 +167,20 @@ public final class RequestInput {
 
     /** Validates the number of rows of a page; null means the default. */
     public static int limit(@Nullable Integer limit) {
+        return limit(limit, Page.LIMIT_MAX);
+    }
+
+    /** How many holders and waiters of one resource to list. They have no pages, because a queue's order changes. */
+    public static int ownerLimit(@Nullable Integer limit) {
+        return limit(limit, OWNERS_MAX);
+    }
+
+    private static int limit(@Nullable Integer limit, int max) {
         if (limit == null) {
             return Page.LIMIT_DEFAULT;
         }
-        if (limit < 1 || limit > Page.LIMIT_MAX) {
-            throw ProblemException.badRequest("\"limit\" must be between 1 and " + Page.LIMIT_MAX + ", not " + limit);
+        if (limit < 1 || limit > max) {
+            throw ProblemException.badRequest("\"limit\" must be between 1 and " + max + ", not " + limit);
         }
         return limit;
     }

@@ -23,15 +23,18 @@ import java.util.function.IntSupplier;
  * components in order; commands, results, remote queries and their results are preceded by the tags that their
  * primitives declare. Any other input is an {@link UnreadableEntryException}.
  *
- * <p>A log entry consists of its format, its time, the number of its requests and the requests one after another, so
+ * <p>A log entry consists of its format, its times, the number of its requests and the requests one after another, so
  * that separately encoded requests only need to be concatenated.
  *
  * <p>A codec is immutable and may be shared by threads.
  */
 public final class Codec implements RowCodec {
 
-    /** The format of log entries, the first number in each. */
+    /** The format of log entries that have only a cluster time. The format is the first number in each entry. */
     public static final int FORMAT = 1;
+
+    /** The format of log entries that also have a wall-clock time. It requires {@link FeatureBound#SAFE_DEFAULTS}. */
+    public static final int DATED_FORMAT = 2;
 
     public static final int ENTRY_BYTES_MAX = 4 << 20;
 
@@ -63,7 +66,7 @@ public final class Codec implements RowCodec {
     public byte[] encode(LogEntry entry) {
         var requests = new ArrayList<byte[]>(entry.requests().size());
         entry.requests().forEach(request -> requests.add(encodeRequest(request)));
-        return entryOf(entry.millis(), requests);
+        return entryOf(entry.millis(), entry.wallMillis(), requests);
     }
 
     /**
@@ -94,9 +97,9 @@ public final class Codec implements RowCodec {
         return typeCodecs.decode(Request.class, request);
     }
 
-    /** Builds a log entry from encoded requests. */
-    public byte[] entryOf(long millis, List<byte[]> requests) {
-        var head = head(millis, requests.size());
+    /** Builds a log entry from encoded requests, with the times of a {@link LogEntry}. */
+    public byte[] entryOf(long millis, long wallMillis, List<byte[]> requests) {
+        var head = head(millis, wallMillis, requests.size());
         long size = head.length;
         for (var request : requests) {
             size += request.length;
@@ -114,10 +117,13 @@ public final class Codec implements RowCodec {
         return entry;
     }
 
-    private static byte[] head(long millis, int requests) {
+    private static byte[] head(long millis, long wallMillis, int requests) {
         try (var out = new CborWriter()) {
-            out.writeLong(FORMAT);
+            out.writeLong(wallMillis == 0 ? FORMAT : DATED_FORMAT);
             out.writeLong(millis);
+            if (wallMillis != 0) {
+                out.writeLong(wallMillis);
+            }
             out.writeLong(requests);
             return out.take();
         }
@@ -136,11 +142,12 @@ public final class Codec implements RowCodec {
         }
         try (var in = new CborReader(entry)) {
             int format = in.readInt();
-            if (format != FORMAT) {
+            if (format != FORMAT && format != DATED_FORMAT) {
                 throw new UnreadableEntryException(
-                        "entries of format " + format + " are unknown; the supported format is " + FORMAT);
+                        "entries of format " + format + " are unknown; the newest supported format is " + DATED_FORMAT);
             }
             long millis = in.readLong();
+            long wallMillis = format == DATED_FORMAT ? in.readLong() : 0;
             int count = in.readInt();
             if (count < 0 || count > entry.length) {
                 throw in.unreadable("an entry cannot have " + count + " requests");
@@ -150,7 +157,7 @@ public final class Codec implements RowCodec {
                 requests.add((Request) requestCodec.read(in));
             }
             in.expectEnd();
-            return new LogEntry(millis, requests);
+            return new LogEntry(millis, requests, wallMillis);
         }
     }
 

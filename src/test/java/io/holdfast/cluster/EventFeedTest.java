@@ -37,21 +37,21 @@ class EventFeedTest {
 
     @Test
     void anEventIdConsistsOfLogIndexAndOffset() {
-        feed.append(7, 100, events(1, 2));
-        feed.append(8, 100, List.of());
-        feed.append(9, 250, events(3));
+        feed.append(7, 100, 1000, events(1, 2));
+        feed.append(8, 100, 1000, List.of());
+        feed.append(9, 250, 2500, events(3));
 
         assertThat(feed.after(EventId.START, 10))
                 .containsExactly(
-                        new FeedEvent(new EventId(7, 0), 100, new Happened(1)),
-                        new FeedEvent(new EventId(7, 1), 100, new Happened(2)),
-                        new FeedEvent(new EventId(9, 0), 250, new Happened(3)));
+                        new FeedEvent(new EventId(7, 0), 100, 1000, new Happened(1)),
+                        new FeedEvent(new EventId(7, 1), 100, 1000, new Happened(2)),
+                        new FeedEvent(new EventId(9, 0), 250, 2500, new Happened(3)));
         assertThat(feed.last()).isEqualTo(new EventId(9, 0));
     }
 
     @Test
     void aReaderContinuesAfterItsLastEvent() {
-        feed.append(7, 0, events(1, 2, 3));
+        feed.append(7, 0, 0, events(1, 2, 3));
 
         assertThat(feed.after(new EventId(7, 0), 1))
                 .extracting(FeedEvent::event)
@@ -62,10 +62,10 @@ class EventFeedTest {
 
     @Test
     void theOldestEventsAreDroppedAndALaggingReaderDetectsTheGap() {
-        IntStream.range(0, EventFeed.KEPT_MAX).forEach(i -> feed.append(i, 0, events(i)));
+        IntStream.range(0, EventFeed.KEPT_MAX).forEach(i -> feed.append(i, 0, 0, events(i)));
         assertThat(feed.after(EventId.START, 1)).hasSize(1);
 
-        feed.append(EventFeed.KEPT_MAX, 0, events(0));
+        feed.append(EventFeed.KEPT_MAX, 0, 0, events(0));
 
         assertThat(feed.after(EventId.START, 1)).isNull();
         assertThat(feed.floor()).isEqualTo(new EventId(0, 0));
@@ -75,12 +75,12 @@ class EventFeedTest {
 
     @Test
     void eventsBeforeAnInstalledSnapshotAreMissing() {
-        feed.append(5, 0, events(1));
+        feed.append(5, 0, 0, events(1));
         feed.skipTo(EventFeed.EventId.endOf(40));
 
         assertThat(feed.after(new EventId(5, 0), 1)).isNull();
         assertThat(feed.after(feed.floor(), 1)).isEmpty();
-        feed.append(41, 0, events(2));
+        feed.append(41, 0, 0, events(2));
         assertThat(feed.after(feed.floor(), 2)).hasSize(1);
     }
 
@@ -89,7 +89,7 @@ class EventFeedTest {
         var woken = CompletableFuture.runAsync(() -> feed.await(feed.last(), Duration.ofMinutes(1)));
 
         while (!woken.isDone()) {
-            feed.append(feed.last().index() + 1, 0, events(1));
+            feed.append(feed.last().index() + 1, 0, 0, events(1));
             Thread.sleep(1);
         }
         assertThat(feed.after(EventId.START, 1)).hasSize(1);

@@ -33,7 +33,7 @@ class LockQueriesTest {
 
     @Test
     void aFreeLockHasNoHoldersAndNoWaiters() {
-        assertThat(fixture.queries().inspect(PRINTER)).isEqualTo(new LockView(PRINTER, List.of(), List.of(), 0, 0));
+        assertThat(fixture.queries().inspect(PRINTER)).isEqualTo(new LockView(PRINTER, List.of(), 0, List.of(), 0, 0));
         assertThat(fixture.queries().inspect(PRINTER).isFree()).isTrue();
     }
 

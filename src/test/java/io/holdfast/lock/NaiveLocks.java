@@ -602,6 +602,7 @@ final class NaiveLocks {
         var meant = holdsOn(asked.lock());
         meant.removeIf(hold -> asked.token() != null && asked.token().value() != hold.token);
         meant.removeIf(hold -> asked.owner() != null && !asked.owner().equals(hold.owner.name()));
+        meant.removeIf(hold -> asked.ownerSession() != null && !asked.ownerSession().equals(hold.owner.session()));
         meant.forEach(hold -> lose(at, hold, Cause.FORCED, asked.delayMillis(), events));
         return meant.isEmpty() ? new Refused(Reason.NOT_HELD) : new LockResult.ForceReleased(meant.size());
     }
@@ -877,7 +878,8 @@ final class NaiveLocks {
                 .mapToLong(LockDelay::until)
                 .max()
                 .orElse(0);
-        return new LockView(lock, holdsOn(lock).stream().map(NaiveHold::view).toList(), waiters, waiters.size(), shut);
+        var holders = holdsOn(lock).stream().map(NaiveHold::view).toList();
+        return new LockView(lock, holders, holders.size(), waiters, waiters.size(), shut);
     }
 
     @Nullable

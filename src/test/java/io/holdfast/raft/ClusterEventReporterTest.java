@@ -43,7 +43,7 @@ class ClusterEventReporterTest {
         when(coordination.submit(any())).thenAnswer(call -> {
             var report = (Report) call.<Request>getArgument(0).command();
             published.add(report);
-            feed.append(feed.last().index() + 1, 0, List.of(new NodeRegistryEvent.Reported(report)));
+            feed.append(feed.last().index() + 1, 0, 0, List.of(new NodeRegistryEvent.Reported(report)));
             return null;
         });
         return new ClusterEventReporter(coordination, () -> level);

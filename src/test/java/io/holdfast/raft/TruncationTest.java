@@ -22,6 +22,7 @@ import io.holdfast.testing.ThreadLimit;
 import io.holdfast.wire.Codec;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -161,7 +162,7 @@ class TruncationTest {
                 1L << 30,
                 new Codec(List.of(STORE)),
                 () -> 0,
-                log,
+ InstantSource.system(), log,
                 () -> new NoLeaderException("none"),
                 Duration.ofMinutes(1))) {
             var unused = batcher.appendTimeEntry();

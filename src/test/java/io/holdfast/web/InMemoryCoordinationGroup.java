@@ -234,7 +234,7 @@ public final class InMemoryCoordinationGroup implements CoordinationGroup, Sessi
     /** Publishes the event several times. */
     public synchronized void fillFeed(Event event, int times) {
         for (int i = 0; i < times; i++) {
-            feed.append(++index, nowMillis(), List.of(event));
+            feed.append(++index, nowMillis(), System.currentTimeMillis(), List.of(event));
         }
     }
 
@@ -261,7 +261,7 @@ public final class InMemoryCoordinationGroup implements CoordinationGroup, Sessi
 
     private List<RequestOutcome> apply(List<Request> requests) {
         var entryOutcome = replica.apply(new LogEntry(nowMillis(), requests));
-        feed.append(++index, nowMillis(), entryOutcome.events());
+        feed.append(++index, nowMillis(), System.currentTimeMillis(), entryOutcome.events());
         pending.wake(entryOutcome.events());
         return entryOutcome.outcomes();
     }

@@ -197,7 +197,7 @@ public final class ReplicaDataGroups implements DataGroups {
             }
             appended.add(request);
             var entryOutcome = replica.apply(new LogEntry(now(), List.of(request)));
-            feed.append(++index, now(), entryOutcome.events());
+            feed.append(++index, now(), System.currentTimeMillis(), entryOutcome.events());
             pending.wake(entryOutcome.events());
             var outcome = entryOutcome.outcomes().getFirst();
             return new DataGroupReply(
@@ -233,7 +233,7 @@ public final class ReplicaDataGroups implements DataGroups {
         private synchronized void passTime() {
             if (!stands && replica.nextDeadline().orElse(Long.MAX_VALUE) <= now()) {
                 var entryOutcome = replica.apply(new LogEntry(now(), List.of()));
-                feed.append(++index, now(), entryOutcome.events());
+                feed.append(++index, now(), System.currentTimeMillis(), entryOutcome.events());
                 pending.wake(entryOutcome.events());
             }
         }

@@ -36,10 +36,10 @@ final class CodecSpeed {
                 IntStream.range(0, REQUESTS).mapToObj(CodecSpeed::typical).toList();
         var encoded = requests.stream().map(codec::encodeRequest).toList();
         var single = encoded.stream()
-                .map(each -> codec.entryOf(1_000, List.of(each)))
+                .map(each -> codec.entryOf(1_000, 0, List.of(each)))
                 .toList();
         var batches = IntStream.range(0, REQUESTS / BATCH)
-                .mapToObj(i -> codec.entryOf(1_000, encoded.subList(i * BATCH, (i + 1) * BATCH)))
+                .mapToObj(i -> codec.entryOf(1_000, 0, encoded.subList(i * BATCH, (i + 1) * BATCH)))
                 .toList();
 
         System.out.println("bytes of a request: " + encoded.getFirst().length);

@@ -112,14 +112,14 @@ class CodecTest {
     void preEncodedRequestsProduceTheSameEntry() {
         var encoded = ENTRY.requests().stream().map(codec::encodeRequest).toList();
 
-        assertThat(codec.entryOf(ENTRY.millis(), encoded)).isEqualTo(codec.encode(ENTRY));
+        assertThat(codec.entryOf(ENTRY.millis(), 0, encoded)).isEqualTo(codec.encode(ENTRY));
     }
 
     @Test
     void anEntryBeyondTheSizeLimitIsNeitherWrittenNorRead() {
         var tooLarge = List.of(new byte[Codec.ENTRY_BYTES_MAX]);
 
-        assertThatIllegalArgumentException().isThrownBy(() -> codec.entryOf(1, tooLarge));
+        assertThatIllegalArgumentException().isThrownBy(() -> codec.entryOf(1, 0, tooLarge));
         assertUnreadable(new byte[Codec.ENTRY_BYTES_MAX + 1], "at most");
     }
 
@@ -210,9 +210,18 @@ class CodecTest {
     @Test
     void unknownFormatIsRejected() {
         var bytes = codec.encode(ENTRY);
-        bytes[0] = Codec.FORMAT + 1;
+        bytes[0] = Codec.DATED_FORMAT + 1;
 
-        assertUnreadable(bytes, "format 2");
+        assertUnreadable(bytes, "format 3");
+    }
+
+    @Test
+    void datedEntryHasItsWallClockTimeAfterItsClusterTime() {
+        var entry = new LogEntry(5, List.of(), 1_800_000_000_000L);
+        var bytes = HexFormat.of().parseHex("02051b000001a3185c500000");
+
+        assertThat(codec.encode(entry)).isEqualTo(bytes);
+        assertThat(codec.decode(bytes)).isEqualTo(entry);
     }
 
     @Test

@@ -43,6 +43,7 @@ final class WireDocument {
 
             Format %d is a sequence without an enclosing array: `format:int`, `millis:long`, the number of requests, and each
             `%s`.
+            Format %d, from feature level 11, has `wallMillis:long` after `millis`.
             An entry has at most %,d bytes. Unknown, missing or trailing data stops the node.
             """;
 
@@ -55,7 +56,7 @@ final class WireDocument {
     }
 
     private String write() {
-        var text = new StringBuilder(HEAD.formatted(Codec.FORMAT, signature(Request.class), Codec.ENTRY_BYTES_MAX));
+        var text = new StringBuilder(HEAD.formatted(Codec.FORMAT, signature(Request.class), Codec.DATED_FORMAT, Codec.ENTRY_BYTES_MAX));
         for (var primitive : WireTypes.ALL) {
             text.append("\n## Primitive %d: %s\n".formatted(primitive.number(), primitive.name()))
                     .append(block("Commands:", lines(primitive, "command")))

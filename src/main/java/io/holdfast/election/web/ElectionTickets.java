@@ -58,12 +58,12 @@ final class ElectionTickets extends TicketReplies<ElectionMachine, ElectionTicke
     }
 
     /** The state of an election as soon as its version is greater than {@code after}, or after the timeout. */
-    StateView observe(ElectionName name, long after, Duration timeout) {
+    StateView observe(ElectionName name, long after, Duration timeout, int limit) {
         var seen = new SeenVersion(after);
         TicketQuery<ElectionMachine, Observed> ticketQuery = new TicketQuery<>(
                 ELECTIONS,
                 (elections, now) -> {
-                    var election = elections.queries().inspect(name);
+                    var election = elections.queries().inspect(name, limit);
                     return new Observed(election, now, seen.atMost(election.version()));
                 },
                 new ElectionTopic(name));

@@ -265,6 +265,9 @@ final class LockRequests {
             @Schema(description = "Only the holds of owners with this name; by default all") @Nullable
             String owner,
 
+            @Schema(description = "Only the holds of owners in this session; by default all") @Nullable
+            String session,
+
             @Schema(description = "The actor, recorded for auditing: up to 255 characters") @Nullable
             String by,
 
@@ -278,8 +281,9 @@ final class LockRequests {
             var why = RequestInput.required("reason", reason);
             var epoch = token == null ? null : RequestInput.token(token);
             long delayMillis = Durations.millis("lockDelay", lockDelay, 0);
+            var ownerSession = session == null ? null : RequestInput.session(session);
             return RequestInput.valid(
-                    () -> new ForceRelease(lock, epoch, owner, why, by == null ? "" : by, delayMillis));
+                    () -> new ForceRelease(lock, epoch, owner, why, by == null ? "" : by, delayMillis, ownerSession));
         }
     }
 

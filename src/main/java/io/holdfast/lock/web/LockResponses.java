@@ -250,13 +250,14 @@ final class LockResponses {
             LockMode mode,
 
             @Nullable String token,
-            List<HolderView> holders,
+            @Schema(description = "The first holders, by default 100") List<HolderView> holders,
+            int holderCount,
             int waiterCount,
 
             @Schema(description = "How much longer a lock-delay or minimum hold keeps the lock unavailable") @Nullable
             Long delayRemainingMillis,
 
-            @Schema(description = "The first 100 waiters; omitted in lists") @Nullable
+            @Schema(description = "The first waiters, by default 100; omitted in lists") @Nullable
             List<WaiterView> waiters) {
 
         static StateView whole(LockView lock, long nowMillis) {
@@ -276,6 +277,7 @@ final class LockResponses {
                     holders.isEmpty() ? null : strongest(holders),
                     holders.isEmpty() ? null : holders.getFirst().token().toString(),
                     holdersOf(lock, nowMillis),
+                    lock.holderCount(),
                     lock.waiterCount(),
                     delayMillis == 0 ? null : delayMillis,
                     waiters);

@@ -152,6 +152,27 @@ final class WaitGraphResponses {
         }
     }
 
+    /** A wait that a lock-delay or minimum hold blocks. */
+    @Schema(name = "DelayedWait")
+    record DelayView(
+            String owner,
+            String session,
+            String ticket,
+            String lock,
+
+            @Schema(description = "How much longer the lock is unavailable")
+            long remainingMillis) {
+
+        static DelayView of(LockQueries.DelayedWait wait, long nowMillis) {
+            return new DelayView(
+                    wait.owner().name(),
+                    wait.owner().session().toString(),
+                    wait.ticket().toString(),
+                    wait.lock().value(),
+                    wait.untilMillis() - nowMillis);
+        }
+    }
+
     /** The wait-for graph, or the part of it that explains one wait. */
     @Schema(name = "WaitGraph")
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -160,6 +181,9 @@ final class WaitGraphResponses {
 
             @Schema(description = "Whether there are more links than one response shows")
             boolean truncated,
+
+            @Schema(description = "Only without `ticket`: the waits that a lock-delay or minimum hold blocks") @Nullable
+            List<DelayView> delays,
 
             @Schema(description = "Only with `ticket`: the state of the ticket") @Nullable
             LockTicketState state,
@@ -170,8 +194,10 @@ final class WaitGraphResponses {
             @Nullable
             Long delayRemainingMillis) {
 
-        static GraphView of(LockQueries.WaitGraph graph, long nowMillis, SessionLeases leases) {
-            return new GraphView(links(graph.links(), nowMillis, leases), graph.isTruncated(), null, null);
+        static GraphView of(LockQueries locks, String prefix, long nowMillis, SessionLeases leases) {
+            var graph = locks.waitGraph(prefix);
+            var delays = locks.delayedWaits(prefix, nowMillis).stream().map(wait -> DelayView.of(wait, nowMillis)).toList();
+            return new GraphView(links(graph.links(), nowMillis, leases), graph.isTruncated(), delays, null, null);
         }
 
         static GraphView of(WaitChain chain, long nowMillis, SessionLeases leases) {
@@ -179,6 +205,7 @@ final class WaitGraphResponses {
             return new GraphView(
                     links(chain.links(), nowMillis, leases),
                     chain.isTruncated(),
+                    null,
                     chain.state(),
                     delayMillis > 0 ? delayMillis : null);
         }

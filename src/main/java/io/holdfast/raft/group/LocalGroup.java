@@ -5,6 +5,7 @@ import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.GroupMeter;
 import io.holdfast.cluster.LeaderResponder;
 import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.NotLeaderException;
 import io.holdfast.cluster.ProposalGate;
 import io.holdfast.cluster.TermConfirmation;
@@ -86,7 +87,7 @@ public final class LocalGroup implements AutoCloseable {
             MemoryLimit memory,
             DiskLimit disk,
             Reconfiguration membershipChanges,
-            long heapBytes) {}
+            NodeRuntime runtime) {}
 
     LocalGroup(String name, RaftGroupId id, AppliedState state, Dependencies dependencies, Runnable onChange) {
         this.name = name;
@@ -116,9 +117,10 @@ public final class LocalGroup implements AutoCloseable {
             }
         });
         this.proposalBatcher = new ProposalBatcher(
-                dependencies.heapBytes(),
+                dependencies.runtime().heapBytes(),
                 dependencies.codec(),
                 leaderTasks::clockMillis,
+                dependencies.runtime().clock(),
                 this::append,
                 this::whyNotLeader,
                 dependencies.requestTimeout());

@@ -107,7 +107,7 @@ public final class AppliedState implements UsageSource {
         try {
             var entryOutcome = replica.apply(entry);
             stamped.set(Stamped.of(replica));
-            feed.append(entryIndex, stamped.get().millis(), entryOutcome.events());
+            feed.append(entryIndex, stamped.get().millis(), entry.wallMillis(), entryOutcome.events());
             arriveAt(entryIndex);
             return entryOutcome;
         } finally {

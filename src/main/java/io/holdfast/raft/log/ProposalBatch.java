@@ -48,11 +48,11 @@ public final class ProposalBatch implements Message {
     private boolean withdrawn;
 
     /** @param number the proposer's number for this batch */
-    ProposalBatch(long number, List<Proposal> proposals, long millis, ByteString content) {
+    ProposalBatch(long number, List<Proposal> proposals, long millis, long wallMillis, ByteString content) {
         this.call = EntryChecksum.callId(number, content);
         this.proposals = proposals;
         this.entry =
-                new LogEntry(millis, proposals.stream().map(Proposal::request).toList());
+                new LogEntry(millis, proposals.stream().map(Proposal::request).toList(), wallMillis);
         this.content = content;
     }
 

@@ -8,10 +8,12 @@ import io.holdfast.cluster.OverloadedException;
 import io.holdfast.cluster.ProposalGate;
 import io.holdfast.concurrent.PlatformThreads;
 import io.holdfast.concurrent.Saturation;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Request;
 import io.holdfast.replica.RequestOutcome;
 import io.holdfast.wire.Codec;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,12 +48,14 @@ public final class ProposalBatcher implements LeaderTasks.Log, AutoCloseable {
     private final GroupMeter meter = new GroupMeter();
     private final Codec codec;
     private final LongSupplier clockMillis;
+    private final InstantSource wallClock;
     private final Function<ProposalBatch, CompletableFuture<RaftClientReply>> log;
     private final Supplier<ClusterException> refusalReason;
     private final Duration timeout;
     private volatile boolean closed;
 
     /**
+     * @param wallClock dates the entries, once every node can read such entries
      * @param log appends an entry
      * @param refusalReason the reason why this node cannot propose now
      * @param timeout how long a request waits before its outcome is reported as unknown
@@ -60,12 +64,14 @@ public final class ProposalBatcher implements LeaderTasks.Log, AutoCloseable {
             long heapBytes,
             Codec codec,
             LongSupplier clockMillis,
+            InstantSource wallClock,
             Function<ProposalBatch, CompletableFuture<RaftClientReply>> log,
             Supplier<ClusterException> refusalReason,
             Duration timeout) {
         this.proposalQueue = new ProposalQueue(heapBytes, Saturation::isSaturated);
         this.codec = codec;
         this.clockMillis = clockMillis;
+        this.wallClock = wallClock;
         this.log = log;
         this.refusalReason = refusalReason;
         this.timeout = timeout;
@@ -209,10 +215,11 @@ public final class ProposalBatcher implements LeaderTasks.Log, AutoCloseable {
 
     private CompletableFuture<?> propose(List<ProposalBatch.Proposal> proposals) {
         long millis = clockMillis.getAsLong();
+        long wallMillis = codec.isReadableEverywhere(FeatureBound.SAFE_DEFAULTS) ? wallClock.millis() : 0;
         var bytes = codec.entryOf(
-                millis, proposals.stream().map(ProposalBatch.Proposal::bytes).toList());
+                millis, wallMillis, proposals.stream().map(ProposalBatch.Proposal::bytes).toList());
         var batch =
-                new ProposalBatch(calls.incrementAndGet(), proposals, millis, UnsafeByteOperations.unsafeWrap(bytes));
+                new ProposalBatch(calls.incrementAndGet(), proposals, millis, wallMillis, UnsafeByteOperations.unsafeWrap(bytes));
         inFlight.put(batch.call(), batch);
         CompletableFuture<?> answer = CompletableFuture.completedFuture(null);
         try {

@@ -229,7 +229,7 @@ final class SemaphoreResponses {
             @Schema(description = "The hundred oldest holds; omitted in lists") @Nullable
             List<HolderView> holders,
 
-            @Schema(description = "The first 100 waiters; omitted in lists") @Nullable
+            @Schema(description = "The first waiters, by default 100; omitted in lists") @Nullable
             List<WaiterView> waiters) {
 
         static StateView whole(SemaphoreView semaphore, long nowMillis) {

@@ -43,7 +43,8 @@ class SessionEventController {
             learns at once that a lock was lost, or that its release was requested. The feed works like `/events`, \
             and has the same ids: without `since`, it starts now; for long polling, pass `last` as `since`, with \
             `wait`; with `Accept: text/event-stream`, it is a stream that can be resumed with `Last-Event-ID`. When \
-            the session has ended and its last events were read, the response is 410 `session-gone`.""")
+            the session has ended and its last events were read, the response is 410 `session-gone`. With \
+            `until`, it has the latest 100 events, also of an ended session.""")
     @Nullable
     ResponseEntity<EventsView> list(
             @Parameter(description = "The session", example = SessionController.EXAMPLE) @PathVariable String session,
@@ -63,6 +64,10 @@ class SessionEventController {
                     @RequestParam(required = false)
                     @Nullable
                     String since,
+            @Parameter(description = "Returns past events instead: the latest ones up to this id, or up to `newest`")
+                    @RequestParam(required = false)
+                    @Nullable
+                    String until,
             @Parameter(description = "Long-poll timeout: 0s to 60s; values above 45s are treated as 45s")
                     @RequestParam(defaultValue = "0s")
                     String wait,
@@ -78,6 +83,7 @@ class SessionEventController {
                 new SessionEvents.Selection(types, waited),
                 () -> isOpen && isKnown(id) ? null : SessionController.gone(id),
                 since,
+                until,
                 wait,
                 request,
                 response);

@@ -44,7 +44,8 @@ class EventController {
             text/event-stream` the response is a stream of server-sent events, which a browser resumes by itself \
             with `Last-Event-ID`. Each Raft group has a feed of its own, whose ids are the same on all nodes. Events \
             are delivered at least once, in the order in which they were applied. The newest 10,000 are retained; a \
-            request for older ones gets 410, and the client must read the state again.""")
+            request for older ones gets 410, and the client must read the state again. With `until`, the \
+            response has the latest events that match, oldest first.""")
     @Nullable
     ResponseEntity<EventsView> list(
             @Parameter(description = "Only events of resources whose names start with this prefix")
@@ -66,6 +67,10 @@ class EventController {
                     @RequestParam(required = false)
                     @Nullable
                     String since,
+            @Parameter(description = "Returns past events instead: the latest ones up to this id, or up to `newest`")
+                    @RequestParam(required = false)
+                    @Nullable
+                    String until,
             @Parameter(description = "Long-poll timeout: 0s to 60s; values above 45s are treated as 45s")
                     @RequestParam(defaultValue = "0s")
                     String wait,
@@ -78,11 +83,15 @@ class EventController {
             throws IOException {
         var eventReader = eventReader(group);
         var choice = choice(prefix, types);
+        int max = RequestInput.limit(limit);
+        if (until != null) {
+            return EventStreams.answerHistory(() -> eventReader.history(until, choice, max), since, wait, request);
+        }
         return streams.answer(
                 from -> new GroupEventCursor(eventReader, choice, from),
                 since,
                 wait,
-                RequestInput.limit(limit),
+                max,
                 request,
                 response);
     }

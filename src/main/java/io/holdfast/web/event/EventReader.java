@@ -14,10 +14,15 @@ import io.holdfast.web.ProblemType;
 import io.holdfast.web.RequestInput;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -33,12 +38,18 @@ public final class EventReader {
     /** The value of {@code since} that starts at the oldest event that is retained. */
     static final String OLDEST = "oldest";
 
+    /** The value of {@code until} that ends at the newest event. */
+    private static final String NEWEST = "newest";
+
     private static final int SCANNED_AT_ONCE = 1_000;
 
     /** How far this node may lag behind others in learning what has been committed. */
     private static final Duration LAG_MAX = Duration.ofSeconds(1);
 
     private static final long POLL_MILLIS = 20;
+
+    /** Always has milliseconds, so that times can be compared as text. */
+    private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
 
     /** A filter of events. */
     interface Choice {
@@ -60,6 +71,14 @@ public final class EventReader {
             @Schema(description = "Cluster time, in milliseconds")
             long atMillis,
 
+            @Schema(
+                    format = "date-time",
+                    description = "The leader's wall clock when it logged the change; the same on every node. Omitted"
+                            + " for changes below feature level 11")
+            @JsonInclude(JsonInclude.Include.NON_NULL)
+            @Nullable
+            String time,
+
             @JsonAnyGetter @Schema(hidden = true) Map<String, Object> fields) {
 
         /** The same event in a feed that merges several groups. */
@@ -67,7 +86,7 @@ public final class EventReader {
             var more = new LinkedHashMap<String, Object>();
             more.put("group", group);
             more.putAll(fields);
-            return new EventView(otherId, type, name, atMillis, more);
+            return new EventView(otherId, type, name, atMillis, time, more);
         }
     }
 
@@ -84,7 +103,17 @@ public final class EventReader {
                     description = "The current cluster time; subtract `atMillis` to get an event's age. Present only in"
                             + " coordination group feeds")
             @Nullable
-            Long nowMillis) {}
+            Long nowMillis,
+
+            @Schema(description = "Only with `until`: the next older event that matches; pass it as `until` to continue")
+            @Nullable
+            String earlier,
+
+            @Schema(
+                    description = "Only with `until`, and without `earlier`: whether the feed had older events that"
+                            + " this node no longer retains")
+            @Nullable
+            Boolean truncated) {}
 
     /**
      * A page of events.
@@ -243,6 +272,37 @@ public final class EventReader {
         return new Page(chosen, position);
     }
 
+    /**
+     * The newest events that match the filter, oldest first. It never waits, and needs no event that is no longer retained.
+     *
+     * @param until the id of the last event to consider, or {@code newest}
+     * @throws ProblemException if the id is not valid
+     */
+    EventsView history(String until, Choice choice, int max) {
+        var end = until.equals(NEWEST) ? feed().last() : EventId.parse(until);
+        if (end == null) {
+            throw ProblemException.badRequest(
+                    "\"until\" must be an event id or newest, not " + RequestInput.quoted(until));
+        }
+        var last = Collections.min(List.of(end, feed().last()));
+        var chosen = new ArrayList<EventView>();
+        var window = feed().upTo(last, SCANNED_AT_ONCE);
+        while (!window.events().isEmpty()) {
+            for (var one : window.events().reversed()) {
+                var form = form(one.event());
+                if (form == null || !choice.admits(form)) {
+                    continue;
+                }
+                if (chosen.size() == max) {
+                    return new EventsView(chosen.reversed(), last.toString(), nowMillis(), one.id().toString(), null);
+                }
+                chosen.add(view(one, form));
+            }
+            window = feed().upTo(window.floor(), SCANNED_AT_ONCE);
+        }
+        return new EventsView(chosen.reversed(), last.toString(), nowMillis(), null, !window.floor().equals(EventId.START));
+    }
+
     /** The event as the API shows it; null if it is not public. */
     @Nullable
     ApiEvent form(Event event) {
@@ -259,7 +319,8 @@ public final class EventReader {
     }
 
     private static EventView view(FeedEvent event, ApiEvent form) {
-        return new EventView(event.id().toString(), form.type(), form.name(), event.millis(), form.fields());
+        var time = event.wallMillis() == 0 ? null : TIME.format(Instant.ofEpochMilli(event.wallMillis()));
+        return new EventView(event.id().toString(), form.type(), form.name(), event.millis(), time, form.fields());
     }
 
     /** @param last the id after which to continue */

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -96,7 +97,21 @@ public final class EventStreams implements UsageSource {
         var events = LongPoll.await(timeout, step -> cursor.next(max, step), List::isEmpty);
         return ResponseEntity.ok()
                 .contentType(MediaType.APPLICATION_JSON)
-                .body(new EventsView(events, cursor.last(), cursor.nowMillis()));
+                .body(new EventsView(events, cursor.last(), cursor.nowMillis(), null, null));
+    }
+
+    /**
+     * Serves a request for past events.
+     *
+     * @throws ProblemException if the request also asks for later events
+     */
+    static ResponseEntity<EventsView> answerHistory(
+            Supplier<EventsView> history, @Nullable String since, String wait, HttpServletRequest request) {
+        if (since != null || !PollTimeout.parse("wait", wait).isZero() || StreamRelay.wantsStream(request)) {
+            throw ProblemException.badRequest("\"until\" reads past events, so it cannot be combined with \"since\","
+                    + " \"wait\" or a stream; to follow the feed, pass the response's \"last\" as \"since\"");
+        }
+        return ResponseEntity.ok().contentType(MediaType.APPLICATION_JSON).body(history.get());
     }
 
     /**
@@ -116,7 +131,7 @@ public final class EventStreams implements UsageSource {
             // The client reconnects with this id. On a busy feed, the oldest event would be gone again by then.
             var newest = cursors.after(null).last();
             begin(response);
-            write(new EventView(newest, GAP, "", 0, Map.of("missedAfter", seen)), response.getOutputStream());
+            write(new EventView(newest, GAP, "", 0, null, Map.of("missedAfter", seen)), response.getOutputStream());
         }
     }
 

@@ -9,6 +9,7 @@ import io.holdfast.core.Payload;
 import io.holdfast.web.event.FeedSource.Batch;
 import io.holdfast.web.event.FeedSource.Fetch;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -96,7 +97,7 @@ final class FeedCopy {
         feed.merge(
                 batch.after(),
                 batch.items().stream()
-                        .map(item -> new FeedEvent(item.id(), item.millis(), item.event()))
+                        .map(item -> new FeedEvent(item.id(), item.millis(), Objects.requireNonNullElse(item.wallMillis(), 0L), item.event()))
                         .toList());
     }
 

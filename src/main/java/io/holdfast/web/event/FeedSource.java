@@ -29,7 +29,8 @@ final class FeedSource {
      */
     record Batch(EventId after, List<Item> items, EventId last) {}
 
-    record Item(EventId id, long millis, CopiedEvent event) {}
+    /** @param wallMillis null if the sender is below feature level 11 */
+    record Item(EventId id, long millis, @Nullable Long wallMillis, CopiedEvent event) {}
 
     private final DataGroups groups;
     private final Function<Event, @Nullable ApiEvent> mapping;
@@ -61,7 +62,7 @@ final class FeedSource {
         int chars = 0;
         for (var event : events) {
             var copied = CopiedEvent.of(mapping.apply(event.event()));
-            items.add(new Item(event.id(), event.millis(), copied));
+            items.add(new Item(event.id(), event.millis(), event.wallMillis(), copied));
             chars += copied.json().length();
             if (chars > BATCH_CHARS_MAX) {
                 break;

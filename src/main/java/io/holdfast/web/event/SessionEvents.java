@@ -112,6 +112,7 @@ public final class SessionEvents {
      * first ones.
      *
      * @param end why there will be no more events, once the session has ended; null while it lives
+     * @param until the end of the past events to return instead, even if the session has ended; null for later events
      * @return null after a stream has ended
      */
     public @Nullable ResponseEntity<EventsView> tell(
@@ -119,6 +120,7 @@ public final class SessionEvents {
             Selection selection,
             Supplier<@Nullable ProblemException> end,
             @Nullable String since,
+            @Nullable String until,
             String wait,
             HttpServletRequest request,
             HttpServletResponse response)
@@ -127,6 +129,9 @@ public final class SessionEvents {
         var chosen = coordination.types(selection.types());
         EventReader.Choice choice = form -> concerns(form, id, chosen)
                 && !(selection.waited() && (isImmediateGrant(form) || polled.includes(form)));
+        if (until != null) {
+            return EventStreams.answerHistory(() -> coordination.history(until, choice, EVENTS_AT_ONCE), since, wait, request);
+        }
         return streams.answer(
                 from -> new SessionCursor(id, choice, end, from), since, wait, EVENTS_AT_ONCE, request, response);
     }

@@ -7,6 +7,7 @@ import io.holdfast.web.FakeLeader;
 import io.holdfast.web.Http;
 import io.holdfast.web.Http.Answer;
 import io.holdfast.web.InMemoryCoordinationGroup;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -107,6 +108,35 @@ class WaitChainControllerTest {
 
         assertThat(chain.json().path("links").size()).isZero();
         assertThat(chain.json().path("delayRemainingMillis").asLong()).isBetween(1L, 30_000L);
+        var delays = http.get(GRAPH + "?prefix=" + disk).json().path("delays");
+        assertThat(delays.findValuesAsString("ticket")).containsExactly(bob.string("ticket"));
+        assertThat(delays.at("/0/remainingMillis").asLong()).isBetween(1L, 30_000L);
+    }
+
+    @Test
+    void forcedReleaseOfOneSessionSparesHoldersOfTheSameName() {
+        var first = acquire(disk, "{\"owner\":\"worker\",\"mode\":\"S\"}");
+        var second = acquire(disk, "{\"owner\":\"worker\",\"mode\":\"S\"}");
+
+        http.post("/api/v1/locks/" + disk + "/force-release", "{\"reason\":\"stuck\",\"session\":\"%s\"}".formatted(first.string("session")));
+
+        assertThat(http.get("/api/v1/locks/" + disk).json().findValuesAsString("session"))
+                .containsExactly(second.string("session"));
+    }
+
+    @Test
+    void limitBoundsTheListedOwnersButNotTheirCounts() {
+        for (var mode : List.of("S", "S", "X", "X", "X")) {
+            acquire(disk, "{\"mode\":\"%s\",\"wait\":\"1m\"}".formatted(mode));
+        }
+
+        var lock = http.get("/api/v1/locks/" + disk + "?limit=1").json();
+
+        assertThat(lock.path("holders").size()).isOne();
+        assertThat(lock.path("holderCount").asInt()).isEqualTo(2);
+        assertThat(lock.path("waiters").size()).isOne();
+        assertThat(lock.path("waiterCount").asInt()).isEqualTo(3);
+        assertThat(http.get("/api/v1/locks/" + disk + "?limit=10001").detail()).contains("between 1 and 10000");
     }
 
     /** Only the leader knows when sessions expire. */

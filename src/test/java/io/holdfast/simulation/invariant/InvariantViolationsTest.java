@@ -405,7 +405,7 @@ class InvariantViolationsTest {
     }
 
     private static LockView lock(List<LockHolder> holders, LockWaiter... waiters) {
-        return new LockView(PRINTER, holders, List.of(waiters), waiters.length, 0);
+        return new LockView(PRINTER, holders, holders.size(), List.of(waiters), waiters.length, 0);
     }
 
     private static SessionView session(Owner owner) {

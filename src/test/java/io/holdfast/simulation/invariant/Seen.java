@@ -36,6 +36,6 @@ public record Seen(
         return locks().stream()
                 .filter(view -> view.lock().equals(name))
                 .findFirst()
-                .orElseGet(() -> new LockView(name, List.of(), List.of(), 0, 0));
+                .orElseGet(() -> new LockView(name, List.of(), 0, List.of(), 0, 0));
     }
 }

@@ -170,7 +170,7 @@ class DataGroupFeedsTest {
             Event event = CopiedEvent.of(ApiEvent.of("cache.purged", "caché \"" + index)
                     .with("tags", List.of("a\n", "b"))
                     .with("bytes", Long.MAX_VALUE - index));
-            feed.append(index, 10L * index, List.of(event, CopiedEvent.of(null), event));
+            feed.append(index, 10L * index, 1_000L * index, List.of(event, CopiedEvent.of(null), event));
         }
     }
 

@@ -3,6 +3,8 @@ package io.holdfast.web.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.EventFeed;
+import io.holdfast.core.SessionId;
+import io.holdfast.session.SessionEvent;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
 import io.holdfast.web.Http.Answer;
@@ -12,6 +14,8 @@ import java.io.InputStreamReader;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -265,6 +269,63 @@ class EventControllerTest {
         assertThat(ago).isEqualTo(60_000);
         assertThat(http.get("/api/v1/events?group=data-0").json().has("nowMillis"))
                 .isFalse();
+    }
+
+    @Test
+    void eventHasTheTimeOfItsLogEntry() {
+        var before = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+        acquire("{\"owner\":\"alice\"}");
+        var after = Instant.now();
+        consensus.pass(60_000);
+
+        var time = http.get("/api/v1/events?until=newest&prefix=" + lock).json().at("/events/0/time");
+
+        assertThat(Instant.parse(time.asString())).isBetween(before, after);
+    }
+
+    @Test
+    void pastEventsArePagedFromTheNewestHoweverManyOthersFollow() {
+        release(acquire("{\"owner\":\"alice\"}"));
+        acquire("{\"owner\":\"bob\"}");
+        consensus.fillFeed(new SessionEvent.Opened(new SessionId(1, 1), 1_000), 2_500);
+        var path = "/api/v1/events?limit=2&prefix=" + lock + "&until=";
+
+        var newest = http.get(path + "newest");
+        var oldest = http.get(path + newest.string("earlier"));
+
+        assertThat(newest.json().findValuesAsString("type")).containsExactly("lock.released", "lock.granted");
+        assertThat(newest.string("last")).isEqualTo(http.get("/api/v1/events").string("last"));
+        assertThat(oldest.json().findValuesAsString("owner")).containsExactly("alice");
+        assertThat(oldest.json().has("earlier")).isFalse();
+    }
+
+    @Test
+    void pastEventsThatAreNoLongerRetainedAreReported() {
+        acquire("{\"owner\":\"alice\"}");
+        consensus.fillFeed(new SessionEvent.Opened(new SessionId(1, 1), 1_000), EventFeed.KEPT_MAX);
+
+        var answer = http.get("/api/v1/events?until=newest&prefix=" + lock).json();
+
+        assertThat(answer.path("events").size()).isZero();
+        assertThat(answer.path("truncated").asBoolean()).isTrue();
+    }
+
+    @Test
+    void pastEventsOfAnEndedSessionAreReturned() {
+        var held = acquire("{\"owner\":\"alice\"}");
+        release(held);
+
+        var answer = http.get("/api/v1/sessions/" + held.string("session") + "/events?until=newest");
+
+        assertThat(answer.json().findValuesAsString("type"))
+                .containsExactly("session.opened", "lock.granted", "lock.released", "session.ended");
+    }
+
+    @Test
+    void invalidRequestForPastEventsIsRejected() {
+        assertThat(http.get("/api/v1/events?until=now").detail()).contains("must be an event id or newest");
+        assertThat(http.get("/api/v1/events?until=newest&since=oldest").detail()).contains("cannot be combined");
+        assertThat(http.get("/api/v1/events?until=newest&wait=1s").detail()).contains("cannot be combined");
     }
 
     private Answer acquire(String body) {
