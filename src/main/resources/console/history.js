@@ -2,10 +2,17 @@
 
 import {bytes, latency} from './text.js';
 
-/** The last response, which is reused until the next sample is due. @type {{of: string, due: number, history: SampleHistory} | undefined} */
+/**
+ * The last response, which is reused until the next sample is due.
+ * @type {{of: string, due: number, history: SampleHistory} | undefined}
+ */
 let cached;
 
-/** @param {string} of @param {Read} read @returns {Promise<SampleHistory | undefined>} undefined if it is unavailable; the rest of a page does not need it */
+/**
+ * @param {string} of
+ * @param {Read} read
+ * @returns {Promise<SampleHistory | undefined>} undefined if it is unavailable; the rest of a page does not need it
+ */
 export async function readHistory(of, read) {
   if (cached?.of !== of || performance.now() >= cached.due) {
     try {
@@ -25,7 +32,12 @@ export async function readHistory(of, read) {
 /** Samples that are further apart have a gap between them. @param {SampleHistory} history */
 export const gapMillis = history => 2 * history.intervalMillis + 4000;
 
-/** The values of one sample by series; NaN if unknown. @param {SampleHistory} history @param {number} index @returns {SampleValues} */
+/**
+ * The values of one sample by series; NaN if unknown.
+ * @param {SampleHistory} history
+ * @param {number} index
+ * @returns {SampleValues}
+ */
 export const sampleAt = (history, index) => name =>
   history.series[name]?.[index] >= 0 ? history.series[name][index] : NaN;
 

@@ -52,6 +52,9 @@ export const words = code => code.replace(/[_-]|(?<=[a-z])(?=[A-Z])/g, ' ').toLo
 export const formatField = ([name, value]) =>
   name.endsWith('Millis') ? `${words(name.slice(0, -6))} ${duration(value)}` : `${words(name)} ${value}`;
 
+/** The start of a session's id, which tells it from others. @param {string} id */
+export const shortId = id => id.slice(0, 8);
+
 /** Quotes a shell argument. @param {string} text */
 export const quoted = text => `'${text.replaceAll("'", `'\\''`)}'`;
 

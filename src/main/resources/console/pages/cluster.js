@@ -12,6 +12,15 @@ import {hasLabels, membersOf, Nodes, RaftGroups, Rebalancing, Zones} from './top
 
 const HISTORY = '/cluster/history';
 
+const SHOWN_CHARTS = [
+  CHARTS.requests,
+  CHARTS.locks,
+  CHARTS.grantTime,
+  CHARTS.backlog,
+  CHARTS.messageRates,
+  CHARTS.cacheReads,
+];
+
 /** @param {{cluster: any}} props */
 function Summary({cluster}) {
   const {leader, term, survives} = cluster;
@@ -89,16 +98,13 @@ const page = {
     const latest = past ? latestSample(past) : () => NaN;
     return html`
     <${Summary} cluster=${cluster} />
+    ${wall && html`<${Zones} cluster=${cluster} />`}
     <${Findings} />
     <${Rebalancing} ...${cluster.rebalancing} />
     ${hasRole('reader', 'cluster') && html`<${Tiles} of=${totals(latest)} />`}
     ${!wall && html`<${Nodes} cluster=${cluster} /><${RaftGroups} groups=${cluster.groups} />`}
-    ${
-      hasRole('reader', 'cluster') &&
-      html`
-      <${Charts} of=${HISTORY} history=${past} charts=${[CHARTS.requests, CHARTS.locks, CHARTS.grantTime, CHARTS.backlog, CHARTS.messageRates, CHARTS.cacheReads]} />`
-    }
-    ${(wall || hasLabels(cluster)) && html`<${Zones} cluster=${cluster} />`}`;
+    ${hasRole('reader', 'cluster') && html`<${Charts} of=${HISTORY} history=${past} charts=${SHOWN_CHARTS} />`}
+    ${!wall && hasLabels(cluster) && html`<${Zones} cluster=${cluster} />`}`;
   },
 };
 

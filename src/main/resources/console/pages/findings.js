@@ -10,7 +10,10 @@ import {Action} from '../parts/dialog.js';
 import {markOf} from '../parts/marks.js';
 import {resume} from './controls.js';
 
-/** The pages that list the subjects or causes of findings, each with its codes. @type {(Destination & {codes: string[]})[]} */
+/**
+ * The pages that list the subjects or causes of findings, each with its codes.
+ * @type {(Destination & {codes: string[]})[]}
+ */
 const LISTS = [
   {codes: ['queue-full', 'queue-almost-full'], label: 'the fullest queues', to: ['queues'], query: {sort: '-Used'}},
   {codes: ['dead-letters'], label: 'queues by dead letters', to: ['queues'], query: {sort: '-Dead'}},
@@ -68,22 +71,39 @@ const resumeButton = ({command = [], subject: {name, group}}) =>
   hasRole('operator', 'queue', name) &&
   html`<${Action} action=${resume(name, command[2] === `--group=${group}` ? group : undefined)} />`;
 
+/** @param {string[]} command */
+const commandLine = command => ['holdfast', '--url', NODE_URL, ...command].map(shellWord).join(' ');
+
 /** @param {Finding} finding */
 function Item(finding) {
   const {code, severity, sinceMillis, summary, remedy, command, docs} = finding;
   return html`<li class=${markOf(severity)} data-code=${code}>
     <div><${Mark} kind=${markOf(severity)}>${severity}<//>
-      ${sinceMillis >= 1000 && html` <small title="It may have begun before it was observed">for ${duration(sinceMillis)}</small>`}</div>
+      ${
+        sinceMillis >= 1000 &&
+        html` <small title="It may have begun before it was observed">for ${duration(sinceMillis)}</small>`
+      }</div>
     <div><p><strong>${summary}</strong></p><p>${remedy}</p>
       <div class="remedy">${resumeButton(finding)}${linkTo(destinationOf(finding))}
-        ${command && html`<code class="command">${['holdfast', '--url', NODE_URL, ...command].map(shellWord).join(' ')}</code>`}
+        ${command && html`<code class="command">${commandLine(command)}</code>`}
         <small title="The section of the manual">docs/${docs}</small></div></div>
   </li>`;
 }
 
 /** @param {string} code @param {number} count */
 const Omitted = (code, count) =>
-  html`<li class="omitted"><p>${muted(`${counted(count, 'more finding')}: ${words(code)}.`)} ${linkTo(listOf(code))}</p></li>`;
+  html`<li class="omitted">
+    <p>${muted(`${counted(count, 'more finding')}: ${words(code)}.`)} ${linkTo(listOf(code))}</p></li>`;
+
+/** The findings in order. The number of omitted ones follows the last of their code. @param {Diagnosis} report */
+function itemsOf({findings, omitted}) {
+  const items = findings.map(finding => ({code: finding.code, content: Item(finding)}));
+  for (const [code, count] of Object.entries(omitted)) {
+    const after = items.findLastIndex(item => item.code === code);
+    items.splice(after < 0 ? items.length : after + 1, 0, {code, content: Omitted(code, count)});
+  }
+  return items.map(item => item.content);
+}
 
 export function Findings() {
   const report = lastReport();
@@ -91,13 +111,12 @@ export function Findings() {
   if (!report) {
     return isCurrent && html`<p class="none">Waiting for the diagnosis …</p>`;
   }
-  const {status, findings, missing} = report;
-  const omitted = new Map(Object.entries(report.omitted));
-  const codes = [...new Set([...findings.map(({code}) => code), ...omitted.keys()])];
+  const {status, missing} = report;
+  const items = itemsOf(report);
   const isWell = isCurrent && status === 'ok' && html`<${Mark} kind="good">Nothing needs attention.<//>`;
-  return codes.length + missing.length === 0
+  return items.length + missing.length === 0
     ? isWell && html`<p>${isWell}</p>`
     : html`<${Panel} title="Findings" get=${DIAGNOSIS} side=${isWell}>
     ${missing.length > 0 && html`<${Warning}>The findings of ${missing.join(', ')} are missing.<//>`}
-    <ul class="findings">${codes.map(code => [findings.filter(one => one.code === code).map(Item), omitted.has(code) && Omitted(code, omitted.get(code) ?? 0)])}</ul><//>`;
+    <ul class="findings">${items}</ul><//>`;
 }

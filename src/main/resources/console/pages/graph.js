@@ -1,12 +1,13 @@
 // Draws the wait-for graph, with each waiter to the left of its blocker.
 
+import {shortId} from '../text.js';
 import {html, to} from '../parts/basics.js';
 
 const OWNERS_MAX = 60;
 const WIDTH = 190;
-const HEIGHT = 30;
+const HEIGHT = 40;
 const ACROSS = 380;
-const DOWN = 48;
+const DOWN = 56;
 const LETTERS_MAX = 24;
 
 /** Cuts a name in the middle: pods and resources differ at their ends. */
@@ -52,6 +53,19 @@ function direct(links) {
   );
 }
 
+/** An owner's name, if it has one, above its session. @param {string} owner @param {{x: number, y: number}} place */
+function box(owner, {x, y}) {
+  const name = owner.slice(owner.indexOf(' ') + 1);
+  const [centre, middle] = [x + WIDTH / 2, y + HEIGHT / 2];
+  return html`<rect x=${x} y=${y} width=${WIDTH} height=${HEIGHT} rx="4" />
+    ${
+      name &&
+      html`<text x=${centre} y=${middle - 3} text-anchor="middle" font-weight="600">
+        ${short(name)}<title>${name}</title></text>`
+    }
+    <text x=${centre} y=${middle + (name ? 13 : 4)} text-anchor="middle">${`session ${shortId(owner)}`}</text>`;
+}
+
 /** `chosen`: the tickets of a chain. */
 export function Graph({links: all, chosen}) {
   const links = direct(all);
@@ -79,28 +93,28 @@ export function Graph({links: all, chosen}) {
   const waits = new Map(links.map(link => [waiter(link), link]));
   const width = last * ACROSS + WIDTH + 2;
   const height = (rows - 1) * DOWN + HEIGHT + 2;
+  const edge = link => {
+    const from = places.get(waiter(link));
+    const end = places.get(blocker(link));
+    const [x1, y1, x2, y2] = [from.x + WIDTH, from.y + HEIGHT / 2, end.x - 7, end.y + HEIGHT / 2];
+    const bend = (x2 - x1) / 2;
+    const kind = chosen.includes(link.ticket) ? 'edge chosen' : 'edge';
+    return html`<g class=${kind} key=${link.ticket + link.lock + blocker(link)}>
+      <path class=${link.held ? '' : 'dashed'} d=${`M${x1} ${y1}C${x1 + bend} ${y1} ${x2 - bend} ${y2} ${x2} ${y2}`} />
+      <path class="tip" d=${`M${x2 + 6} ${y2}l-8 -4v8z`} />
+      <text x=${(x1 + x2) / 2} y=${(y1 + y2) / 2 - 5} text-anchor="middle">
+        ${short(link.lock)}<title>${link.lock}</title></text>
+    </g>`;
+  };
+  const vertex = ([owner, place]) => {
+    const wait = waits.get(owner);
+    return wait
+      ? html`<a key=${owner} href=${to(['waits', wait.ticket])}>${box(owner, place)}</a>`
+      : html`<g class="root" key=${owner}>${box(owner, place)}</g>`;
+  };
   return html`<div class="picture from-end" tabindex="0" role="group" aria-label="Wait-for graph; also listed below">
     <svg width=${width} height=${height} viewBox=${`0 0 ${width} ${height}`}>
-      ${links.map(link => {
-        const from = places.get(waiter(link));
-        const end = places.get(blocker(link));
-        const [x1, y1, x2, y2] = [from.x + WIDTH, from.y + HEIGHT / 2, end.x - 7, end.y + HEIGHT / 2];
-        const bend = (x2 - x1) / 2;
-        return html`<g class=${chosen.includes(link.ticket) ? 'edge chosen' : 'edge'} key=${link.ticket + link.lock + blocker(link)}>
-          <path class=${link.held ? '' : 'dashed'} d=${`M${x1} ${y1}C${x1 + bend} ${y1} ${x2 - bend} ${y2} ${x2} ${y2}`} />
-          <path class="tip" d=${`M${x2 + 6} ${y2}l-8 -4v8z`} />
-          <text x=${(x1 + x2) / 2} y=${(y1 + y2) / 2 - 5} text-anchor="middle">${short(link.lock)}<title>${link.lock}</title></text>
-        </g>`;
-      })}
-      ${[...places].map(([owner, {x, y}]) => {
-        const name = owner.slice(owner.indexOf(' ') + 1);
-        const wait = waits.get(owner);
-        const box = html`<rect x=${x} y=${y} width=${WIDTH} height=${HEIGHT} rx="4" />
-          <text x=${x + WIDTH / 2} y=${y + HEIGHT / 2 + 4} text-anchor="middle">${short(name)}<title>${name}</title></text>`;
-        return wait
-          ? html`<a key=${owner} href=${to(['waits', wait.ticket])}>${box}</a>`
-          : html`<g class="root" key=${owner}>${box}</g>`;
-      })}
+      ${links.map(edge)}${[...places].map(vertex)}
     </svg>
   </div>`;
 }

@@ -22,6 +22,10 @@ const KEY_COLUMNS = [
 const Busiest = ({title, rows, columns}) => html`<${List} title=${title} get=${REPORT} rows=${rows} none="No requests."
   id=${row => JSON.stringify(columns.map(({value}) => value(row)))} columns=${[...columns, requests(rows)]} />`;
 
+/** @param {{node: string, reason: string}[]} missing */
+const exclusion = missing =>
+  `They are too low, because they exclude ${missing.map(one => `${one.node} (${words(one.reason)})`).join(', ')}.`;
+
 /** @type {Page} */
 const page = {
   title: () => 'Load',
@@ -29,7 +33,7 @@ const page = {
   load: (_, read) => read(REPORT),
   view: report => html`
     <p class="lead">Averages of the last ${duration(report.windowMillis)}.
-      ${report.missing.length > 0 && html` <${Mark} kind="warn">They are too low, because they exclude ${report.missing.map(one => `${one.node} (${words(one.reason)})`).join(', ')}.<//>`}</p>
+      ${report.missing.length > 0 && html` <${Mark} kind="warn">${exclusion(report.missing)}<//>`}</p>
     <${List} title="Raft groups" get=${REPORT} rows=${report.groups} id=${row => row.group} none="None." columns=${[
       text('Group', 'group'),
       text('Leader', row => row.leader ?? muted('unknown')),

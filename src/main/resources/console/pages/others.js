@@ -1,22 +1,31 @@
 // Semaphores, elections and groups: list and detail pages.
 
 import {path} from '../api.js';
+import {counted, number} from '../text.js';
 import {html, muted} from '../parts/basics.js';
-import {listing} from '../parts/listing.js';
+import {Pages} from '../parts/filters.js';
+import {listing, showMore} from '../parts/listing.js';
+import {Owner, ownerName} from '../parts/owners.js';
 import {age, count, left, List, names, session, text} from '../parts/table.js';
+
+const rowId = row => row.ticket ?? `${row.session} ${row.owner ?? row.member ?? row.candidate}`;
 
 /**
  * A detail page: a summary, and tables of holders and waiters.
  * @param {string} list
  * @param {(one: any) => any} summary
- * @param {(one: any) => [string, any[], Column[]][]} tables
+ * @param {(one: any) => [string, any[], number, Column[]][]} tables the title, rows, total and columns of each
  * @returns {Page}
  */
 const one = (list, summary, tables) => ({
   title: ({names: [name]}) => name,
-  load: ({names: [name]}, read) => read(path`/${list}/${name}`),
-  view: (data, {names: [name]}) => html`<p class="lead">${summary(data)}</p>
-    ${tables(data).map(([title, rows, columns]) => html`<${List} key=${title} title=${title} get=${path`/${list}/${name}`} rows=${rows} id=${row => row.ticket ?? `${row.session} ${row.owner ?? row.member ?? row.candidate}`} none="None." columns=${columns} />`)}`,
+  load: ({names: [name], query: {limit}}, read) => read(path`/${list}/${name}`, {limit}),
+  view: (data, {names: [name], query: {limit}}) => html`<p class="lead">${summary(data)}</p>
+    ${tables(data).map(
+      ([title, rows, total, columns]) => html`<${List} key=${title} title=${title} get=${path`/${list}/${name}`}
+        query=${{limit}} rows=${rows} total=${total} rest=${showMore(rows, total)} id=${rowId} none="None."
+        columns=${columns} />`,
+    )}`,
 });
 
 const waiting = [
@@ -40,12 +49,13 @@ const semaphoresList = listing({
 
 const semaphoresOne = one(
   'semaphores',
-  data =>
-    `${data.available} of ${data.permits} permits are available${data.drained ? ', but it is drained and grants none' : ''}.`,
-  ({holders = [], waiters = []}) => [
+  ({available, permits, drained}) =>
+    `${available} of ${permits} permits are available${drained ? ', but it is drained and grants none' : ''}.`,
+  ({holders = [], holderCount, waiters = [], waiterCount}) => [
     [
       'Holders',
       holders,
+      holderCount,
       [
         text('Owner', 'owner'),
         session,
@@ -55,7 +65,7 @@ const semaphoresOne = one(
         left('Lease left', 'leaseRemainingMillis'),
       ],
     ],
-    ['Queue', waiters, [text('Owner', 'owner'), count('Permits', 'permits'), ...waiting]],
+    ['Queue', waiters, waiterCount, [text('Owner', 'owner'), count('Permits', 'permits'), ...waiting]],
   ],
 );
 
@@ -63,7 +73,7 @@ const electionsList = listing({
   kind: 'election',
   columns: [
     names('Election', 'elections', 'election'),
-    text('Leader', ({leader}) => leader?.candidate ?? muted('none')),
+    text('Leader', ({leader}) => (leader ? Owner({owner: leader.candidate, session: leader.session}) : muted('none'))),
     age('Leader for', ({leader}) => leader?.leadingMillis),
     text('Value', ({leader}) => leader?.value),
     count('Candidates', 'candidateCount'),
@@ -72,11 +82,12 @@ const electionsList = listing({
 
 const electionsOne = one(
   'elections',
-  ({leader}) => (leader ? `${leader.candidate} leads.` : 'No leader.'),
-  ({leader, candidates = []}) => [
+  ({leader}) => (leader ? `${ownerName(leader.candidate, leader.session)} leads.` : 'No leader.'),
+  ({leader, candidates = [], candidateCount}) => [
     [
       'Leader',
       leader ? [leader] : [],
+      leader ? 1 : 0,
       [
         text('Name', 'candidate'),
         session,
@@ -88,6 +99,7 @@ const electionsOne = one(
     [
       'Candidates',
       candidates,
+      candidateCount,
       [text('Name', 'candidate'), text('Value', 'value'), count('Priority', 'priority'), ...waiting],
     ],
   ],
@@ -98,17 +110,18 @@ const groupsList = listing({
   columns: [names('Group', 'groups', 'group'), count('Members', 'memberCount')],
 });
 
-const groupsOne = one(
-  'groups',
-  ({memberCount}) => `${memberCount} ${memberCount === 1 ? 'member' : 'members'}.`,
-  ({members}) => [
-    [
-      'Members',
-      members,
-      [text('Member', 'member'), session, text('Value', 'value'), age('Member for', 'memberMillis')],
-    ],
-  ],
-);
+const MEMBER_COLUMNS = [text('Member', 'member'), session, text('Value', 'value'), age('Member for', 'memberMillis')];
+
+/** @type {Page} */
+const groupsOne = {
+  title: ({names: [name]}) => name,
+  load: ({names: [name], query: {cursor}}, read) => read(path`/groups/${name}`, {cursor}),
+  view: ({members, memberCount, cursor}, {names: [name]}) => html`
+    <p class="lead">${counted(memberCount, 'member')}.</p>
+    <${List} title="Members${members.length < memberCount ? `: ${members.length} of ${number(memberCount)}` : ''}"
+      get=${path`/groups/${name}`} rows=${members} id=${rowId} none="None." columns=${MEMBER_COLUMNS}>
+      <${Pages} cursor=${cursor} /><//>`,
+};
 
 export const semaphores = [semaphoresList, semaphoresOne];
 export const elections = [electionsList, electionsOne];

@@ -45,46 +45,49 @@ const build = ({version, commit, featureLevel}) =>
 /** The effect of losing a node. @param {any} cluster @param {any} member */
 function impact(cluster, member) {
   const lost = cluster.groups.filter(group => group.nodes.includes(member.node) && margin(cluster, group) === 0);
-  return lost.length === 0
-    ? muted('no outage')
-    : html`<${Mark} kind="warn">${lost.length === cluster.groups.length ? 'full outage' : `stops ${lost.map(({group}) => group).join(', ')}`}<//>`;
+  const effect =
+    lost.length === cluster.groups.length ? 'full outage' : `stops ${lost.map(({group}) => group).join(', ')}`;
+  return lost.length === 0 ? muted('no outage') : html`<${Mark} kind="warn">${effect}<//>`;
 }
 
 /** @param {{cluster: any}} props */
 export const Nodes = ({cluster}) =>
-  html`<${List} title="Nodes" get="/cluster" query=${{figures: true}} rows=${cluster.nodes} id=${one => one.peer} none="None." columns=${[
-    text('Node', one =>
-      /^https?:/.test(one.client) && one.node !== cluster.node
-        ? html`<a href=${`${one.client.replace(/\/$/, '')}/console/`} rel="noreferrer" title="Open its console">${one.node}</a>`
-        : html`<strong class="figure">${one.node}</strong>`,
-    ),
-    text('State', one =>
-      marked(
-        html`<${Mark} kind=${health(one)[0]}>${health(one)[1]}<//>`,
-        {kind: 'node', name: one.node},
-        one.state === 'ALIVE' ? [] : ['node-down'],
+  html`<${List} title="Nodes" get="/cluster" query=${{figures: true}} rows=${cluster.nodes} id=${one => one.peer}
+    none="None." columns=${[
+      text('Node', one =>
+        /^https?:/.test(one.client) && one.node !== cluster.node
+          ? html`<a href=${`${one.client.replace(/\/$/, '')}/console/`} rel="noreferrer"
+            title="Open its console">${one.node}</a>`
+          : html`<strong class="figure">${one.node}</strong>`,
       ),
-    ),
-    text('Role', roleOf),
-    age('Last contact', one => one.state !== 'ALIVE' && one.lastContactMillis),
-    numeric(latency)('Round trip', one => one.state === 'ALIVE' && cluster.links?.roundTripMillis[one.node]),
-    count('Lag', lag),
-    text(
-      'Heap',
-      ({figures: of}) =>
-        of &&
-        html`<${Bar} value=${of.heapUsedBytes} max=${of.heapMaxBytes}>${bytes(of.heapUsedBytes)} of ${bytes(of.heapMaxBytes)}<//>`,
-      one => one.figures?.heapUsedBytes,
-    ),
-    size('Disk free', one => one.figures?.diskFreeBytes),
-    numeric(millis => html`<${Age} of=${millis} />`)('Uptime', one => one.figures?.uptimeMillis),
-    text(
-      'Version',
-      one => (one.figures ? build(one.figures) : muted(words(one.figuresMissing ?? '–'))),
-      one => one.figures?.version,
-    ),
-    text('If it fails', one => cluster.leader && one.state === 'ALIVE' && impact(cluster, one)),
-  ]} />`;
+      text('State', one =>
+        marked(
+          html`<${Mark} kind=${health(one)[0]}>${health(one)[1]}<//>`,
+          {kind: 'node', name: one.node},
+          one.state === 'ALIVE' ? [] : ['node-down'],
+        ),
+      ),
+      text('Role', roleOf),
+      age('Last contact', one => one.state !== 'ALIVE' && one.lastContactMillis),
+      numeric(latency)('Round trip', one => one.state === 'ALIVE' && cluster.links?.roundTripMillis[one.node]),
+      count('Lag', lag),
+      text(
+        'Heap',
+        ({figures: of}) =>
+          of &&
+          html`<${Bar} value=${of.heapUsedBytes} max=${of.heapMaxBytes}>
+          ${bytes(of.heapUsedBytes)} of ${bytes(of.heapMaxBytes)}<//>`,
+        one => one.figures?.heapUsedBytes,
+      ),
+      size('Disk free', one => one.figures?.diskFreeBytes),
+      numeric(millis => html`<${Age} of=${millis} />`)('Uptime', one => one.figures?.uptimeMillis),
+      text(
+        'Version',
+        one => (one.figures ? build(one.figures) : muted(words(one.figuresMissing ?? '–'))),
+        one => one.figures?.version,
+      ),
+      text('If it fails', one => cluster.leader && one.state === 'ALIVE' && impact(cluster, one)),
+    ]} />`;
 
 /** @param {string[]} current @param {string[]} regions @returns {Question} */
 const placeLeaders = (current, regions) => ({
@@ -114,15 +117,20 @@ export function Zones({cluster}) {
   const members = membersOf(cluster);
   const regions = [...new Set(members.map(one => one.region).filter(Boolean))];
   const zones = Map.groupBy(members, (/** @type {any} */ one) => [one.region, one.zone].filter(Boolean).join(' / '));
-  return html`<${Panel} title=${hasLabels(cluster) ? 'Zones' : 'Nodes'} get="/cluster" side=${html`
-      ${leaderRegions.length > 0 && muted(`Leaders prefer ${leaderRegions.join(', then ')}`)}
-      ${(regions.length > 1 || leaderRegions.length > 0) && hasRole('operator', 'cluster') && html`<${Action} action=${placeLeaders(leaderRegions, regions)}>Set leader regions<//>`}`}>
+  const isPlaceable = (regions.length > 1 || leaderRegions.length > 0) && hasRole('operator', 'cluster');
+  const side = html`
+    ${leaderRegions.length > 0 && muted(`Leaders prefer ${leaderRegions.join(', then ')}`)}
+    ${isPlaceable && html`<${Action} action=${placeLeaders(leaderRegions, regions)}>Set leader regions<//>`}`;
+  const item = one => {
+    const led = groups.filter(group => group.leader === one.node).length;
+    const [kind, state] = health(one);
+    return html`<li><${Mark} kind=${kind}>${one.node}<//>${' '}
+      <small>${words(one.standing)}, ${state}${led > 0 && `, leads ${counted(led, 'group')}`}</small></li>`;
+  };
+  return html`<${Panel} title=${hasLabels(cluster) ? 'Zones' : 'Nodes'} get="/cluster" side=${side}>
     <div class="zones">${[...zones.keys()].sort().map(
       zone => html`<div class="zone" key=${zone}><strong>${zone || (zones.size > 1 && 'no label')}</strong>
-      <ul>${zones.get(zone)?.map(one => {
-        const led = groups.filter(group => group.leader === one.node).length;
-        return html`<li><${Mark} kind=${health(one)[0]}>${one.node}<//> <small>${words(one.standing)}, ${health(one)[1]}${led > 0 && `, leads ${counted(led, 'group')}`}</small></li>`;
-      })}</ul></div>`,
+        <ul>${zones.get(zone)?.map(item)}</ul></div>`,
     )}</div><//>`;
 }
 
@@ -130,7 +138,8 @@ export function Zones({cluster}) {
 export const Rebalancing = ({groups, remaining, moves}) =>
   remaining > 0 &&
   html`<${List} title="Rebalancing" get="/cluster" rows=${moves} id=${move => move.group}
-  side=${html`<${Bar} value=${groups - remaining} max=${groups}>${groups - remaining} of ${counted(groups, 'group')} in place<//>`} columns=${[
+  side=${html`<${Bar} value=${groups - remaining} max=${groups}>
+    ${groups - remaining} of ${counted(groups, 'group')} in place<//>`} columns=${[
     text('Group', 'group'),
     text('Adding', move => move.adding.join(', ')),
     text('Removing', move => move.removing.join(', ')),

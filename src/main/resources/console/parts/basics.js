@@ -4,7 +4,7 @@ import htm from '../vendor/htm.mjs';
 import {Component, h} from '../vendor/preact.mjs';
 import {address, key, node, search} from '../api.js';
 import {elapsed} from '../state.js';
-import {clock, duration, quoted} from '../text.js';
+import {clock, duration, quoted, shortId} from '../text.js';
 
 export const html = htm.bind(h);
 
@@ -20,36 +20,39 @@ export const isGiven = value => Boolean(value) || value === 0;
 /** Secondary text. @param {any} content */
 export const muted = content => html`<span class="muted">${content}</span>`;
 
-/** The wall-clock time of something that was this old at the last read. @param {number} millis */
-const instant = millis => new Date(Date.now() - elapsed() - millis);
-
-/** The local time at which an age began, with UTC as a tooltip for comparison with logs. @param {{of: number}} props */
-export const Clock = ({of}) => html`<time title=${instant(of).toISOString()}>${clock(instant(of))}</time>`;
+/**
+ * A time that the server has recorded, with UTC as a tooltip for comparison with logs. An age cannot be converted to
+ * one, because cluster time omits outages.
+ * @param {{at?: string}} props
+ */
+export const Clock = ({at}) => at && html`<time datetime=${at} title=${at}>${clock(new Date(at))}</time>`;
 
 /** An elapsed time that keeps counting. @param {{of: number}} props */
-export const Age = ({of}) =>
-  html`<span class="figure" title=${`since ${clock(instant(of))}`}>${duration(of + elapsed())}</span>`;
+export const Age = ({of}) => html`<span class="figure">${duration(of + elapsed())}</span>`;
 
 /** @param {{of: number}} props */
-export const Ago = ({of}) => html`<${Age} of=${of} /> ago (<${Clock} of=${of} />)`;
+export const Ago = ({of}) => html`<${Age} of=${of} /> ago`;
 
 /** @param {{of: number}} props */
 export const Countdown = ({of}) =>
-  isGiven(of)
-    ? html`<span class="figure" title=${`until ${clock(instant(-of))}`}>${duration(of - elapsed())}</span>`
-    : muted('–');
+  isGiven(of) ? html`<span class="figure">${duration(of - elapsed())}</span>` : muted('–');
 
 /** A shortened id, with the full id as a tooltip. @param {{of: string}} props */
-export const Session = ({of}) => html`<${Link} to=${['sessions', of]}><code title=${of}>${of.slice(0, 8)}</code><//>`;
+export const Session = ({of}) => html`<${Link} to=${['sessions', of]}><code title=${of}>${shortId(of)}</code><//>`;
 
-/** A state by shape, word and colour. @param {{kind: 'good' | 'warn' | 'bad' | 'off', children: any}} props */
+const SHAPES = {good: '●', warn: '▲', bad: '✕', off: '○'};
+
+/** A state by shape, word and colour. @param {{kind: keyof typeof SHAPES, children: any}} props */
 export const Mark = ({kind, children}) =>
-  html`<span class="mark ${kind}"><span aria-hidden="true">${{good: '●', warn: '▲', bad: '✕', off: '○'}[kind]}</span>\u00a0${children}</span>`;
+  html`<span class="mark ${kind}"><span aria-hidden="true">${SHAPES[kind]}</span>\u00a0${children}</span>`;
 
 /** @param {{children: any}} props */
 export const Warning = ({children}) => html`<p><${Mark} kind="warn">${children}<//></p>`;
 
-/** A share of a whole, drawn beside the text that states it. @param {{value: number, max: number, children?: any}} props */
+/**
+ * A share of a whole, drawn beside the text that states it.
+ * @param {{value: number, max: number, children?: any}} props
+ */
 export const Bar = ({value, max, children}) =>
   html`<span class="figure"><progress aria-hidden="true" max=${max || 1} value=${value} /> ${children}</span>`;
 
@@ -62,9 +65,10 @@ export class Panel extends Component {
   state = {open: false};
 
   render({title, get: read, query, children, side}, {open}) {
+    const toggle = () => this.setState({open: !open});
     return html`<section aria-label=${title}>
       <header><h2>${title}</h2>${side}
-        ${read && html`<button class="quiet" aria-expanded=${open} onClick=${() => this.setState({open: !open})}>curl</button>`}
+        ${read && html`<button class="quiet" aria-expanded=${open} onClick=${toggle}>curl</button>`}
       </header>
       ${open && html`<pre class="command" tabindex="0">${command(read, query)}</pre>`}
       ${children}
@@ -82,7 +86,8 @@ export const Facts = ({of}) =>
 export const Tiles = ({of}) =>
   html`<div class="tiles">${of.map(
     ({label, value, note, href}) =>
-      html`<${href ? 'a' : 'div'} key=${label} href=${href} class="tile"><span>${label}</span><strong>${value}</strong><small>${note}</small><//>`,
+      html`<${href ? 'a' : 'div'} key=${label} href=${href} class="tile">
+        <span>${label}</span><strong>${value}</strong><small>${note}</small><//>`,
   )}</div>`;
 
 export const here = () => node.name || 'This node';

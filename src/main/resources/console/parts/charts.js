@@ -36,9 +36,9 @@ function runs(history, values) {
   return found;
 }
 
-class Chart extends /** @type {typeof Component<{history: SampleHistory, chart: ChartDefinition}, {pointer: number | null}>} */ (
-  Component
-) {
+/** @typedef {{history: SampleHistory, chart: ChartDefinition}} ChartProps */
+
+class Chart extends /** @type {typeof Component<ChartProps, {pointer: number | null}>} */ (Component) {
   /** @type {{pointer: number | null}} */
   state = {pointer: null};
 
@@ -67,23 +67,33 @@ class Chart extends /** @type {typeof Component<{history: SampleHistory, chart: 
     const top = roundedUp(Math.max(1, peak));
     const pointed = pointer === null ? -1 : xs.findLastIndex(x => x <= pointer);
     const shown = pointed < 0 ? latestSample(history) : sampleAt(history, pointed);
+    /** @param {number[]} values @param {number} line @param {number[]} run */
+    const curve = (values, line, run) => {
+      const points = run.map(index => `${xs[index]} ${(HEIGHT - (values[index] / top) * HEIGHT).toFixed(1)}`);
+      const outline = `M${points.join('L')}h0`;
+      const isShort = xs[run[run.length - 1]] - xs[run[0]] < DOT_WIDTH;
+      return html`${line === 0 && html`<path class="area" d=${`${outline}V${HEIGHT}H${xs[run[0]]}z`} />`}
+        <path class=${isShort ? 'dot' : undefined} d=${outline} />`;
+    };
     const curves = series.map(
       (values, line) =>
-        html`<g class="series-${line}">${runs(history, values).map(run => {
-          const outline = `M${run.map(index => `${xs[index]} ${(HEIGHT - (values[index] / top) * HEIGHT).toFixed(1)}`).join('L')}h0`;
-          const isShort = xs[run[run.length - 1]] - xs[run[0]] < DOT_WIDTH;
-          return html`${line === 0 && html`<path class="area" d=${`${outline}V${HEIGHT}H${xs[run[0]]}z`} />`}<path class=${isShort ? 'dot' : undefined} d=${outline} />`;
-        })}</g>`,
+        html`<g class="series-${line}">${runs(history, values).map(run => curve(values, line, run))}</g>`,
+    );
+    const legend = Object.keys(lines).map(
+      (label, line) =>
+        html`<small class="series-${line}">${label} <strong>${orDash(format, readers[line](shown))}</strong></small>`,
     );
     return html`<figure>
-      <figcaption><span>${title}</span>
-        ${Object.keys(lines).map((label, line) => html`<small class="series-${line}">${label} <strong>${orDash(format, readers[line](shown))}</strong></small>`)}</figcaption>
+      <figcaption><span>${title}</span>${legend}</figcaption>
       <small class="axis">${format(top)}</small>
-      <svg viewBox="0 0 ${WIDTH} ${HEIGHT}" preserveAspectRatio="none" role="img" aria-label="${title}: at most ${format(peak)}"
+      <svg viewBox="0 0 ${WIDTH} ${HEIGHT}" preserveAspectRatio="none" role="img"
+        aria-label="${title}: at most ${format(peak)}"
         onPointerMove=${this.point} onPointerLeave=${() => this.setState({pointer: null})}>
         <path class="grid" d="M0 0H${WIDTH}M0 ${HEIGHT / 2}H${WIDTH}M0 ${HEIGHT}H${WIDTH}" />${curves.reverse()}
         ${pointed >= 0 && html`<path class="pointer" d="M${xs[pointed]} 0V${HEIGHT}" />`}</svg>
-      <small class="axis"><span>${clock(new Date(start))}</span><strong>${pointed >= 0 && clock(new Date(atMillis[pointed]))}</strong><span>${clock(new Date(nowMillis))}</span></small>
+      <small class="axis"><span>${clock(new Date(start))}</span>
+        <strong>${pointed >= 0 && clock(new Date(atMillis[pointed]))}</strong>
+        <span>${clock(new Date(nowMillis))}</span></small>
     </figure>`;
   }
 }
@@ -92,10 +102,12 @@ class Chart extends /** @type {typeof Component<{history: SampleHistory, chart: 
 export const Charts = ({of, history, charts}) =>
   html`<${Panel} title="History" get=${of}>${
     history && Object.keys(history.series).length > 0
-      ? html`<div class="charts">${charts.map(chart => html`<${Chart} key=${chart.title} history=${history} chart=${chart} />`)}</div>`
+      ? html`<div class="charts">
+          ${charts.map(chart => html`<${Chart} key=${chart.title} history=${history} chart=${chart} />`)}</div>`
       : html`<p class="none">${
           history
-            ? `No samples yet. One is taken every ${duration(history.intervalMillis)}, of the cluster and of its 100 oldest queues and caches.`
+            ? `No samples yet. One is taken every ${duration(history.intervalMillis)}, ` +
+              'of the cluster and of its 100 oldest queues and caches.'
             : 'The history is unavailable.'
         }</p>`
   }<//>`;

@@ -23,6 +23,7 @@ export function marked(content, row, stated = []) {
     ? content
     : html`${content}${[...Map.groupBy(findings, ({code}) => code)].map(
         ([code, same]) =>
-          html` <a class="marked" href="#/cluster" title=${same.map(({summary}) => summary).join('\n')}><${Mark} kind=${markOf(same[0].severity)}>${words(code)}<//></a>`,
+          html` <a class="marked" href="#/cluster" title=${same.map(({summary}) => summary).join('\n')}>
+            <${Mark} kind=${markOf(same[0].severity)}>${words(code)}<//></a>`,
       )}`;
 }

@@ -2,7 +2,7 @@
 
 import {Component} from '../vendor/preact.mjs';
 import {bytes, decimal, number} from '../text.js';
-import {Age, Clock, Countdown, html, isGiven, Link, muted, Panel, Session} from './basics.js';
+import {Age, Countdown, html, isGiven, Link, muted, Panel, Session} from './basics.js';
 
 /** @param {Shown} field @returns {(row: any) => any} */
 const reader = field => (typeof field === 'string' ? row => row[field] : field);
@@ -31,7 +31,12 @@ export const numeric = format => (head, field) => {
   };
 };
 
-/** @param {string} head @param {Shown} field @param {(row: any) => any} [value] what to sort and search by @returns {Column} */
+/**
+ * @param {string} head
+ * @param {Shown} field
+ * @param {(row: any) => any} [value] what to sort and search by
+ * @returns {Column}
+ */
 export const text = (head, field, value = row => textOf(reader(field)(row))) => ({
   head,
   value,
@@ -42,7 +47,7 @@ export const text = (head, field, value = row => textOf(reader(field)(row))) => 
 export const count = numeric(value => (value === 0 ? muted(0) : number(value)));
 export const rate = numeric(value => (value === 0 ? muted(0) : decimal(value)));
 export const size = numeric(bytes);
-export const age = numeric(value => html`<${Age} of=${value} /> <${Clock} of=${value} />`);
+export const age = numeric(value => html`<${Age} of=${value} />`);
 export const left = numeric(value => html`<${Countdown} of=${value} />`);
 export const session = text('Session', row => html`<${Session} of=${row.session} />`);
 
@@ -73,7 +78,12 @@ export function sorted(rows, columns, order = '') {
     .map(([, row]) => row);
 }
 
-/** Keeps the rows whose text columns contain every word, ignoring case. @param {any[]} rows @param {Column[]} columns @param {string} [wanted] */
+/**
+ * Keeps the rows whose text columns contain every word, ignoring case.
+ * @param {any[]} rows
+ * @param {Column[]} columns
+ * @param {string} [wanted]
+ */
 export function matching(rows, columns, wanted) {
   if (!wanted) {
     return rows;
@@ -89,7 +99,10 @@ export function matching(rows, columns, wanted) {
   });
 }
 
-/** Clicks cycle through both directions and no order; numbers start with the largest. @param {{column: Column, order: string, onSort?: (order: string) => void}} props */
+/**
+ * Clicks cycle through both directions and no order; numbers start with the largest.
+ * @param {{column: Column, order: string, onSort?: (order: string) => void}} props
+ */
 function Head({column: {head, figure, fixed}, order, onSort}) {
   const cycle = figure ? [`-${head}`, head, ''] : [head, `-${head}`, ''];
   const direction = head && !fixed ? {[head]: 'ascending', [`-${head}`]: 'descending'}[order] : undefined;
@@ -107,20 +120,26 @@ export class Table extends Component {
   render({columns, rows, id = row => row.id, none, fixed, onSort, order = this.state.order}) {
     const shown = columns.filter(column => column && rows.some(column.has));
     if (rows.length === 0) {
-      return html`<p class="none">${none}</p>`;
+      return none && html`<p class="none">${none}</p>`;
     }
     const sort = onSort ?? (rows.length > 1 && !fixed && (next => this.setState({order: next})));
+    const heading = column => html`<${Head} key=${column.head} column=${column} order=${order} onSort=${sort} />`;
+    const line = row =>
+      html`<tr role="row" key=${id(row)}>${shown.map(
+        ({head, cell, figure}) =>
+          html`<td role="cell" data-head=${head} class=${figure || !head ? 'right' : ''}>${cell(row)}</td>`,
+      )}</tr>`;
     return html`<table role="table" class=${onSort ? 'paged' : ''}>
-      <thead><tr role="row">${shown.map(column => html`<${Head} key=${column.head} column=${column} order=${order} onSort=${sort} />`)}</tr></thead>
-      <tbody>${(onSort ? rows : sorted(rows, shown, order)).map(
-        row => html`<tr role="row" key=${id(row)}>
-        ${shown.map(({head, cell, figure}) => html`<td role="cell" data-head=${head} class=${figure || !head ? 'right' : ''}>${cell(row)}</td>`)}
-      </tr>`,
-      )}</tbody>
+      <thead><tr role="row">${shown.map(heading)}</tr></thead>
+      <tbody>${(onSort ? rows : sorted(rows, shown, order)).map(line)}</tbody>
     </table>`;
   }
 }
 
-/** A panel that has one table. */
-export const List = ({title, get: read, query, side, ...table}) =>
-  html`<${Panel} title=${title} get=${read} query=${query} side=${side}><${Table} ...${table} /><//>`;
+/** A panel that has one table. If it has fewer rows than `total`, its title says so, and `rest` leads to the others. */
+export function List({title, get: read, query, side, total, rest, children, ...table}) {
+  const isPartial = total > table.rows.length;
+  const heading = isPartial ? `${title}: the first ${number(table.rows.length)} of ${number(total)}` : title;
+  return html`<${Panel} title=${heading} get=${read} query=${query} side=${[isPartial && rest, side]}>
+    <${Table} ...${table} />${children}<//>`;
+}
