@@ -11,7 +11,7 @@ const INTERVAL_MILLIS = 3000;
 const SLOW_MILLIS = 3000;
 const KEPT_MILLIS = 30000;
 
-/** @type {Omit<DiagnosisReading, 'key'>} */
+/** @type {DiagnosisReading} */
 const reading = {readAt: -Infinity, due: 0};
 
 /** An unknown severity counts as a warning. @param {Finding} finding */

@@ -49,8 +49,8 @@ function cause({asked, fence, ends, forced}) {
       ${when || html`<${Ago} of=${forced.agoMillis} />`}${forced.by && ` by ${forced.by}`}: “${forced.reason}”.`;
   }
   if (end) {
-    const how = end.type === 'lock.lost' ? `lost it (${words(end.cause)})` : 'released it';
-    return html`<${Owner} owner=${end.owner} session=${end.session} /> ${how} ${when}.`;
+    const how = end.type === 'lock.lost' ? `lost (${words(end.cause)})` : 'released';
+    return html`It was ${how} by <${Owner} owner=${end.owner} session=${end.session} /> ${when}.`;
   }
   if (fence.token && BigInt(asked) > BigInt(fence.token)) {
     return 'It is newer than the current one, so it was not issued for this lock.';
@@ -66,7 +66,7 @@ function Verdict(check) {
   const {valid, token, holders} = check.fence;
   const [holder] = holders;
   const present = holder
-    ? html`<${Owner} ...${holder} /> has held the lock, with token <code>${token}</code>,
+    ? html`The lock has been held by <${Owner} ...${holder} />, with token <code>${token}</code>,
         ${' '}for <${Age} of=${holder.heldMillis} />.`
     : 'The lock is not held now.';
   return html`<p class="lead">

@@ -31,7 +31,9 @@ public final class ElectionQueries {
     /** An election with at most this many candidates. */
     public ElectionView inspect(ElectionName name, int limit) {
         var election = table.elections.get(name);
-        return election == null ? new ElectionView(name, table.version(name), null, List.of(), 0) : view(election, limit);
+        return election == null
+                ? new ElectionView(name, table.version(name), null, List.of(), 0)
+                : view(election, limit);
     }
 
     private static ElectionView view(Election election, int limit) {

@@ -202,7 +202,13 @@ public sealed interface LockCommand extends Command {
             implements LockCommand {
 
         /** Creates a command that affects the holders of all sessions. */
-        public ForceRelease(LockName lock, @Nullable FencingToken token, @Nullable String owner, String reason, String by, long delayMillis) {
+        public ForceRelease(
+                LockName lock,
+                @Nullable FencingToken token,
+                @Nullable String owner,
+                String reason,
+                String by,
+                long delayMillis) {
             this(lock, token, owner, reason, by, delayMillis, null);
         }
 

@@ -13,7 +13,12 @@ import java.util.List;
  *     none does
  */
 public record LockView(
-        LockName lock, List<LockHolder> holders, int holderCount, List<LockWaiter> waiters, int waiterCount, long delayedUntilMillis) {
+        LockName lock,
+        List<LockHolder> holders,
+        int holderCount,
+        List<LockWaiter> waiters,
+        int waiterCount,
+        long delayedUntilMillis) {
 
     public boolean isFree() {
         return holders.isEmpty() && delayedUntilMillis == 0;

@@ -42,7 +42,8 @@ final class RevokeCommands {
                                 command.token() == null || command.token().equals(hold.token))
                         .filter(hold -> command.owner() == null
                                 || command.owner().equals(hold.owner().name()))
-                        .filter(hold -> command.ownerSession() == null || command.ownerSession().equals(hold.owner().session()))
+                        .filter(hold -> command.ownerSession() == null
+                                || command.ownerSession().equals(hold.owner().session()))
                         .toList();
         if (meant.isEmpty()) {
             return new Refused(Reason.NOT_HELD);

@@ -13,7 +13,10 @@ import java.util.List;
  * @param wallMillis the leader's wall clock, since the Unix epoch; 0 if it was not recorded. It dates the entry's events,
  *     and has no effect on the state.
  */
-public record LogEntry(long millis, List<Request> requests, @Since(FeatureBound.SAFE_DEFAULTS) long wallMillis) {
+public record LogEntry(
+        long millis,
+        List<Request> requests,
+        @Since(FeatureBound.SAFE_DEFAULTS) long wallMillis) {
 
     /** Creates an entry without a reading of the wall clock. */
     public LogEntry(long millis, List<Request> requests) {

@@ -43,10 +43,7 @@ public final class SemaphoreQueries {
                 semaphore.permits,
                 semaphore.held(),
                 semaphore.drained,
-                semaphore.holds().stream()
-                        .limit(limit)
-                        .map(SemaphoreHold::view)
-                        .toList(),
+                semaphore.holds().stream().limit(limit).map(SemaphoreHold::view).toList(),
                 semaphore.holds().size(),
                 semaphore.queue().stream().limit(limit).toList(),
                 semaphore.queue().size());

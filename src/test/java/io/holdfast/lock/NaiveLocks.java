@@ -602,7 +602,8 @@ final class NaiveLocks {
         var meant = holdsOn(asked.lock());
         meant.removeIf(hold -> asked.token() != null && asked.token().value() != hold.token);
         meant.removeIf(hold -> asked.owner() != null && !asked.owner().equals(hold.owner.name()));
-        meant.removeIf(hold -> asked.ownerSession() != null && !asked.ownerSession().equals(hold.owner.session()));
+        meant.removeIf(
+                hold -> asked.ownerSession() != null && !asked.ownerSession().equals(hold.owner.session()));
         meant.forEach(hold -> lose(at, hold, Cause.FORCED, asked.delayMillis(), events));
         return meant.isEmpty() ? new Refused(Reason.NOT_HELD) : new LockResult.ForceReleased(meant.size());
     }

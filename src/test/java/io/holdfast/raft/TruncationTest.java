@@ -162,7 +162,8 @@ class TruncationTest {
                 1L << 30,
                 new Codec(List.of(STORE)),
                 () -> 0,
- InstantSource.system(), log,
+                InstantSource.system(),
+                log,
                 () -> new NoLeaderException("none"),
                 Duration.ofMinutes(1))) {
             var unused = batcher.appendTimeEntry();

@@ -56,7 +56,8 @@ final class WireDocument {
     }
 
     private String write() {
-        var text = new StringBuilder(HEAD.formatted(Codec.FORMAT, signature(Request.class), Codec.DATED_FORMAT, Codec.ENTRY_BYTES_MAX));
+        var text = new StringBuilder(
+                HEAD.formatted(Codec.FORMAT, signature(Request.class), Codec.DATED_FORMAT, Codec.ENTRY_BYTES_MAX));
         for (var primitive : WireTypes.ALL) {
             text.append("\n## Primitive %d: %s\n".formatted(primitive.number(), primitive.name()))
                     .append(block("Commands:", lines(primitive, "command")))

@@ -183,7 +183,11 @@ class ElectionController {
                     String after,
             @Parameter(description = "Long-poll timeout: 0s (default) to 60s; values above 45s are treated as 45s")
                     @RequestParam(defaultValue = "0s")
-                    String wait, @Parameter(description = "How many candidates to list: 1 to 10,000, by default 100") @RequestParam(required = false) @Nullable Integer limit) {
+                    String wait,
+            @Parameter(description = "How many candidates to list: 1 to 10,000, by default 100")
+                    @RequestParam(required = false)
+                    @Nullable
+                    Integer limit) {
         var timeout = PollTimeout.parse("wait", wait);
         int listed = RequestInput.ownerLimit(limit);
         return after == null

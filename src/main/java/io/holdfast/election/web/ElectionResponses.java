@@ -177,7 +177,8 @@ final class ElectionResponses {
 
             int candidateCount,
 
-            @Schema(description = "The first candidates, by default 100, in order of succession; omitted in lists") @Nullable
+            @Schema(description = "The first candidates, by default 100, in order of succession; omitted in lists")
+            @Nullable
             List<CandidateView> candidates) {
 
         static StateView whole(ElectionView election, long nowMillis) {

@@ -137,7 +137,12 @@ class LockController {
     @Operation(operationId = "getLock", summary = "Show the holders and waiters of a lock", description = """
             Linearizable on every node: the response reflects every change acknowledged before the request. A lock \
             without holders is FREE; locks need not be created.""")
-    StateView get(@PathVariable String name, @Parameter(description = "How many holders and waiters to list: 1 to 10,000, by default 100") @RequestParam(required = false) @Nullable Integer limit) {
+    StateView get(
+            @PathVariable String name,
+            @Parameter(description = "How many holders and waiters to list: 1 to 10,000, by default 100")
+                    @RequestParam(required = false)
+                    @Nullable
+                    Integer limit) {
         var lock = lock(name);
         int listed = RequestInput.ownerLimit(limit);
         return coordinationGroup.read(

@@ -250,7 +250,10 @@ final class LockResponses {
             LockMode mode,
 
             @Nullable String token,
-            @Schema(description = "The first holders, by default 100") List<HolderView> holders,
+
+            @Schema(description = "The first holders, by default 100")
+            List<HolderView> holders,
+
             int holderCount,
             int waiterCount,
 

@@ -82,8 +82,7 @@ class WaitGraphController {
     }
 
     private GraphView whole(String prefix) {
-        return coordinationGroup.read(
-                LOCKS, (locks, now) -> GraphView.of(locks.queries(), prefix, now, leases));
+        return coordinationGroup.read(LOCKS, (locks, now) -> GraphView.of(locks.queries(), prefix, now, leases));
     }
 
     private GraphView chain(String ticket, String prefix) {

@@ -196,7 +196,9 @@ final class WaitGraphResponses {
 
         static GraphView of(LockQueries locks, String prefix, long nowMillis, SessionLeases leases) {
             var graph = locks.waitGraph(prefix);
-            var delays = locks.delayedWaits(prefix, nowMillis).stream().map(wait -> DelayView.of(wait, nowMillis)).toList();
+            var delays = locks.delayedWaits(prefix, nowMillis).stream()
+                    .map(wait -> DelayView.of(wait, nowMillis))
+                    .toList();
             return new GraphView(links(graph.links(), nowMillis, leases), graph.isTruncated(), delays, null, null);
         }
 

@@ -217,9 +217,11 @@ public final class ProposalBatcher implements LeaderTasks.Log, AutoCloseable {
         long millis = clockMillis.getAsLong();
         long wallMillis = codec.isReadableEverywhere(FeatureBound.SAFE_DEFAULTS) ? wallClock.millis() : 0;
         var bytes = codec.entryOf(
-                millis, wallMillis, proposals.stream().map(ProposalBatch.Proposal::bytes).toList());
-        var batch =
-                new ProposalBatch(calls.incrementAndGet(), proposals, millis, wallMillis, UnsafeByteOperations.unsafeWrap(bytes));
+                millis,
+                wallMillis,
+                proposals.stream().map(ProposalBatch.Proposal::bytes).toList());
+        var batch = new ProposalBatch(
+                calls.incrementAndGet(), proposals, millis, wallMillis, UnsafeByteOperations.unsafeWrap(bytes));
         inFlight.put(batch.call(), batch);
         CompletableFuture<?> answer = CompletableFuture.completedFuture(null);
         try {

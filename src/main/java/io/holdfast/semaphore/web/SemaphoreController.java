@@ -267,7 +267,12 @@ class SemaphoreController {
     @GetMapping("/{name}")
     @Operation(operationId = "getSemaphore", summary = "Show the holders and waiters of a semaphore", description = """
             Linearizable on every node: the response reflects every change acknowledged before the request.""")
-    StateView get(@PathVariable String name, @Parameter(description = "How many holders and waiters to list: 1 to 10,000, by default 100") @RequestParam(required = false) @Nullable Integer limit) {
+    StateView get(
+            @PathVariable String name,
+            @Parameter(description = "How many holders and waiters to list: 1 to 10,000, by default 100")
+                    @RequestParam(required = false)
+                    @Nullable
+                    Integer limit) {
         var semaphore = semaphore(name);
         int listed = RequestInput.ownerLimit(limit);
         var view = coordinationGroup.read(SEMAPHORES, (semaphores, now) -> {

@@ -88,12 +88,7 @@ class EventController {
             return EventStreams.answerHistory(() -> eventReader.history(until, choice, max), since, wait, request);
         }
         return streams.answer(
-                from -> new GroupEventCursor(eventReader, choice, from),
-                since,
-                wait,
-                max,
-                request,
-                response);
+                from -> new GroupEventCursor(eventReader, choice, from), since, wait, max, request, response);
     }
 
     private EventReader eventReader(@Nullable String group) {

@@ -49,7 +49,8 @@ public final class EventReader {
     private static final long POLL_MILLIS = 20;
 
     /** Always has milliseconds, so that times can be compared as text. */
-    private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
+    private static final DateTimeFormatter TIME =
+            new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
 
     /** A filter of events. */
     interface Choice {
@@ -105,7 +106,9 @@ public final class EventReader {
             @Nullable
             Long nowMillis,
 
-            @Schema(description = "Only with `until`: the next older event that matches; pass it as `until` to continue")
+            @Schema(
+                    description =
+                            "Only with `until`: the next older event that matches; pass it as `until` to continue")
             @Nullable
             String earlier,
 
@@ -294,13 +297,23 @@ public final class EventReader {
                     continue;
                 }
                 if (chosen.size() == max) {
-                    return new EventsView(chosen.reversed(), last.toString(), nowMillis(), one.id().toString(), null);
+                    return new EventsView(
+                            chosen.reversed(),
+                            last.toString(),
+                            nowMillis(),
+                            one.id().toString(),
+                            null);
                 }
                 chosen.add(view(one, form));
             }
             window = feed().upTo(window.floor(), SCANNED_AT_ONCE);
         }
-        return new EventsView(chosen.reversed(), last.toString(), nowMillis(), null, !window.floor().equals(EventId.START));
+        return new EventsView(
+                chosen.reversed(),
+                last.toString(),
+                nowMillis(),
+                null,
+                !window.floor().equals(EventId.START));
     }
 
     /** The event as the API shows it; null if it is not public. */

@@ -97,7 +97,11 @@ final class FeedCopy {
         feed.merge(
                 batch.after(),
                 batch.items().stream()
-                        .map(item -> new FeedEvent(item.id(), item.millis(), Objects.requireNonNullElse(item.wallMillis(), 0L), item.event()))
+                        .map(item -> new FeedEvent(
+                                item.id(),
+                                item.millis(),
+                                Objects.requireNonNullElse(item.wallMillis(), 0L),
+                                item.event()))
                         .toList());
     }
 

@@ -130,7 +130,8 @@ public final class SessionEvents {
         EventReader.Choice choice = form -> concerns(form, id, chosen)
                 && !(selection.waited() && (isImmediateGrant(form) || polled.includes(form)));
         if (until != null) {
-            return EventStreams.answerHistory(() -> coordination.history(until, choice, EVENTS_AT_ONCE), since, wait, request);
+            return EventStreams.answerHistory(
+                    () -> coordination.history(until, choice, EVENTS_AT_ONCE), since, wait, request);
         }
         return streams.answer(
                 from -> new SessionCursor(id, choice, end, from), since, wait, EVENTS_AT_ONCE, request, response);

@@ -118,7 +118,9 @@ class WaitChainControllerTest {
         var first = acquire(disk, "{\"owner\":\"worker\",\"mode\":\"S\"}");
         var second = acquire(disk, "{\"owner\":\"worker\",\"mode\":\"S\"}");
 
-        http.post("/api/v1/locks/" + disk + "/force-release", "{\"reason\":\"stuck\",\"session\":\"%s\"}".formatted(first.string("session")));
+        http.post(
+                "/api/v1/locks/" + disk + "/force-release",
+                "{\"reason\":\"stuck\",\"session\":\"%s\"}".formatted(first.string("session")));
 
         assertThat(http.get("/api/v1/locks/" + disk).json().findValuesAsString("session"))
                 .containsExactly(second.string("session"));

@@ -35,7 +35,7 @@ class ProposalBatcherTest {
                 1L << 30,
                 codec,
                 () -> 1,
- InstantSource.system(),
+                InstantSource.system(),
                 this::append,
                 () -> new NoLeaderException("no leader"),
                 Duration.ofSeconds(5)));

@@ -324,7 +324,8 @@ class EventControllerTest {
     @Test
     void invalidRequestForPastEventsIsRejected() {
         assertThat(http.get("/api/v1/events?until=now").detail()).contains("must be an event id or newest");
-        assertThat(http.get("/api/v1/events?until=newest&since=oldest").detail()).contains("cannot be combined");
+        assertThat(http.get("/api/v1/events?until=newest&since=oldest").detail())
+                .contains("cannot be combined");
         assertThat(http.get("/api/v1/events?until=newest&wait=1s").detail()).contains("cannot be combined");
     }
 

@@ -32,7 +32,9 @@ class SessionEventDispatcherTest {
 
     private void append(long index, String session, int count) {
         feed.append(
-                index, 0, 0,
+                index,
+                0,
+                0,
                 Collections.nCopies(
                         count, CopiedEvent.of(ApiEvent.of("lock.lost", "a").with("session", session))));
     }
