@@ -105,7 +105,7 @@ class GoldenBytesTest {
     private static String asReleased(String text) {
         return text.replaceAll(
                 ", (revised|onlyIfAbsent|restartsStale|onePerGroup|ordered|clientCopies|prefetches|starts|coversLeases)=false|, (guardCheckedAt|sharedBy|deadExpired)=0|, lastRedrive=null|, (creator|quota)=null|, summarizes=false|, presumedPurged=0|, deduplicationMode=WINDOW|, eviction=USE, copies=ALL|, newTags=\\[]"
-                        + "|, withoutRoom=\\[]|, deletedNames=null|, sequenceMin=0"
+                        + "|, withoutRoom=\\[]|, (deletedNames|ownerSession)=null|, (sequenceMin|wallMillis)=0"
                         + "|, (extended|wasPending)=false|, (storedLevel|skipped|retryMillis|receivingEnds)=0|, (rates|topic)=null|, directions=BOTH"
                         + "|, (groupMessagesMax|refusedBytes)=0|, groupPauses=\\[]|(?<=directions=BOTH|upTo=-?\\d{1,19}), group=null"
                         + "|, subscription=null, session=null, groupConcurrency=0, rate=null, groupRate=null",

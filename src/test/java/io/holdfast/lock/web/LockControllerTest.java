@@ -320,7 +320,7 @@ class LockControllerTest {
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.text())
                 .isEqualTo("{\"lock\":\"" + lock
-                        + "\",\"state\":\"FREE\",\"holders\":[],\"waiterCount\":0,\"waiters\":[]}");
+                        + "\",\"state\":\"FREE\",\"holders\":[],\"holderCount\":0,\"waiterCount\":0,\"waiters\":[]}");
     }
 
     @Test

@@ -129,7 +129,7 @@ class WaitChainControllerTest {
     @Test
     void limitBoundsTheListedOwnersButNotTheirCounts() {
         for (var mode : List.of("S", "S", "X", "X", "X")) {
-            acquire(disk, "{\"mode\":\"%s\",\"wait\":\"1m\"}".formatted(mode));
+            acquire(disk, "{\"owner\":\"worker\",\"mode\":\"%s\",\"wait\":\"1m\"}".formatted(mode));
         }
 
         var lock = http.get("/api/v1/locks/" + disk + "?limit=1").json();
