@@ -228,7 +228,7 @@ public final class LockQueries {
                 .toList();
     }
 
-    /** A wait for a lock that is unavailable until this cluster time. It need not have an edge in the wait-for graph. */
+    /** A wait for a lock that is unavailable until this cluster time. It need not be in the wait-for graph. */
     public record DelayedWait(Owner owner, TicketId ticket, LockName lock, long untilMillis) {}
 
     /** A deadlock by its number; null if it never existed or is no longer kept. */

@@ -276,7 +276,7 @@ public final class EventReader {
     }
 
     /**
-     * The newest events that match the filter, oldest first. It never waits, and needs no event that is no longer retained.
+     * The newest events that match the filter, oldest first, as far as they are retained.
      *
      * @param until the id of the last event to consider, or {@code newest}
      * @throws ProblemException if the id is not valid
