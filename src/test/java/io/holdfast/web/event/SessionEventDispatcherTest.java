@@ -34,6 +34,7 @@ class SessionEventDispatcherTest {
         feed.append(
                 index,
                 0,
+                0,
                 Collections.nCopies(
                         count, CopiedEvent.of(ApiEvent.of("lock.lost", "a").with("session", session))));
     }
