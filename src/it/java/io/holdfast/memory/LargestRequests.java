@@ -134,6 +134,14 @@ final class LargestRequests {
                 entry(
                         "incrementCacheEntry",
                         List.of(post("caches/scratch/entries/n/increment", "{}" + " ".repeat(MEBIBYTE - 2)))),
+                entry("probeCacheEntry", List.of(get(ENTRIES + "v0/probe"))),
+                entry(
+                        "editCacheEntry",
+                        // Repetitions need the same key, because the entry exists by then.
+                        List.of(post(
+                                        "caches/scratch/entries/edit",
+                                        "{\"key\":\"edited\",\"base64\":\"%s\"}".formatted("AAAA".repeat(MEBIBYTE / 3)))
+                                .with("Idempotency-Key: largest-edit"))),
                 entry(
                         "patchCacheEntry",
                         List.of(RawRequest.of("PATCH", "caches/scratch/entries/document", object(MEBIBYTE / 2, "{}")))),

@@ -94,8 +94,14 @@ public sealed interface CacheQuery<A extends CacheQueryResult> extends RemoteQue
             CacheName cache,
             String after,
             int limit,
-            @Since(FeatureBound.REVISED_RULES) @Nullable String prefix)
+            @Since(FeatureBound.REVISED_RULES) @Nullable String prefix,
+            @Since(FeatureBound.SAFE_DEFAULTS) boolean marksStale,
+            @Since(FeatureBound.SAFE_DEFAULTS) @Nullable String tag)
             implements CacheQuery<CacheQueryResult.KeyPage> {
+
+        public Keys(CacheName cache, String after, int limit, @Nullable String prefix) {
+            this(cache, after, limit, prefix, false, null);
+        }
 
         public Keys(CacheName cache, String after, int limit) {
             this(cache, after, limit, null);

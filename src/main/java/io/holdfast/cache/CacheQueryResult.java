@@ -193,7 +193,13 @@ public sealed interface CacheQueryResult extends RemoteQueryResult {
         }
     }
 
-    record KeyMark(String key, long version, Kind kind, int size) {}
+    /** @param stale false unless the query asks for it */
+    record KeyMark(
+            String key,
+            long version,
+            Kind kind,
+            int size,
+            @Since(FeatureBound.SAFE_DEFAULTS) boolean stale) {}
 
     /** @param next the next page starts after this key; null on the last page */
     record KeyPage(List<KeyMark> keys, @Nullable String next) implements CacheQueryResult {

@@ -1,15 +1,20 @@
 package io.holdfast.web;
 
+import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.access.CoherenceInspector;
 import io.holdfast.cache.access.DirectEntryAccess;
 import io.holdfast.cache.access.EntryAccess;
+import io.holdfast.cache.access.EntryRelay;
 import io.holdfast.cache.access.EntryRouter;
+import io.holdfast.cache.access.ReadConsistency;
 import io.holdfast.cache.access.VictimSelection;
+import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.cluster.LeaderResponder;
 import io.holdfast.cluster.NodeChannels;
 import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.StateMemory;
 import io.holdfast.core.Primitive;
+import io.holdfast.core.Request;
 import io.holdfast.core.Scope;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
@@ -58,6 +63,22 @@ public class EdgeApplication {
     @Bean
     EntryAccess entryAccess(EntryRouter entryRouter) {
         return new DirectEntryAccess(entryRouter);
+    }
+
+    /** Every node is this one. */
+    @Bean
+    EntryRelay entryRelay(EntryAccess entryAccess, EntryRouter entryRouter) {
+        return new EntryRelay() {
+            @Override
+            public Probe read(String node, CacheKey key) {
+                return Probe.of(entryAccess.read(key, ReadConsistency.LINEARIZABLE));
+            }
+
+            @Override
+            public DataGroupReply change(String node, CacheKey key, Request request) {
+                return entryAccess.change(entryRouter.of(key), request);
+            }
+        };
     }
 
     @Bean

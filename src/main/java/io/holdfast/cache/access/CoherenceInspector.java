@@ -2,6 +2,7 @@ package io.holdfast.cache.access;
 
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheName;
+import io.holdfast.cache.TransitionCause;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,6 +20,7 @@ public interface CoherenceInspector {
      * @param readable whether the copy may be read now
      * @param leaseMillis remaining time of the node's lease by its own clock; zero or negative if it has none
      * @param clients the clients of the node that may have a copy
+     * @param recording null until every node of the cluster can record transitions
      */
     record AtNode(
             String node,
@@ -27,14 +29,36 @@ public interface CoherenceInspector {
             long version,
             boolean readable,
             long leaseMillis,
-            List<String> clients) {
+            List<String> clients,
+            @Nullable Recording recording) {
 
         public AtNode {
             clients = List.copyOf(clients);
         }
 
         public static AtNode unanswered(String node) {
-            return new AtNode(node, false, "", 0, false, 0, List.of());
+            return new AtNode(node, false, "", 0, false, 0, List.of(), null);
+        }
+    }
+
+    /**
+     * A change of state of a node's copy.
+     *
+     * @param epochMillis the time by the node's wall clock
+     * @param from M, E, S or I, as is {@code to}
+     * @param version the version of the copy that the node has afterwards, or else had before
+     */
+    record Transition(long epochMillis, String from, String to, long version, TransitionCause cause) {}
+
+    /**
+     * The latest transitions of a node's copy, oldest first.
+     *
+     * @param omitted the number of earlier transitions since the start of the recording
+     */
+    record Recording(long sinceEpochMillis, long omitted, List<Transition> transitions) {
+
+        public Recording {
+            transitions = List.copyOf(transitions);
         }
     }
 
@@ -70,7 +94,7 @@ public interface CoherenceInspector {
         }
     }
 
-    /** Queries these nodes in parallel, and waits for a short time for their answers. */
+    /** Queries these nodes in parallel, and waits briefly for their answers. They start to record transitions. */
     Views of(CacheKey key, List<String> nodes);
 
     /**

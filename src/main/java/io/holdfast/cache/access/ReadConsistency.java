@@ -15,6 +15,9 @@ public record ReadConsistency(boolean noCache, boolean onlyIfCached, Duration ma
 
     public static final ReadConsistency LINEARIZABLE = new ReadConsistency(false, false, Duration.ZERO, Duration.ZERO);
 
+    /** Reads from the home, and leaves the copies as they are. */
+    public static final ReadConsistency FROM_HOME = new ReadConsistency(true, false, Duration.ZERO, Duration.ZERO);
+
     /** Reads this node's valid copy, and never asks the home. */
     public static final ReadConsistency LOCAL_COPY = new ReadConsistency(false, true, Duration.ZERO, Duration.ZERO);
 }

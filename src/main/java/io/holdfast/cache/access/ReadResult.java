@@ -155,4 +155,16 @@ public record ReadResult(
     public boolean isStale() {
         return state == State.STALE_IF_ERROR || (state == State.PRESENT && remainingMillis <= 0);
     }
+
+    /** The remaining lifetime of the entry. A stale entry stays stale, and its stale windows do not start again. */
+    public Freshness remainingWindows() {
+        if (remainingMillis == NEVER_EXPIRES) {
+            return windows;
+        }
+        long stale = Math.max(0, -remainingMillis);
+        return new Freshness(
+                Math.max(1, remainingMillis),
+                Math.max(0, windows.staleMillis() - stale),
+                Math.max(0, windows.errorMillis() - stale));
+    }
 }

@@ -43,7 +43,6 @@ public final class ReadThrough implements EntryAccess, EntryTable {
     /** How long a granted lookup keeps other nodes from asking the store. */
     private static final long LOOKUP_MILLIS = 3_000;
 
-    private static final ReadConsistency FROM_HOME = new ReadConsistency(true, false, Duration.ZERO, Duration.ZERO);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(25);
     /** Maximum number of backing store misses that this node caches. */
@@ -97,7 +96,7 @@ public final class ReadThrough implements EntryAccess, EntryTable {
     public boolean settle(CacheKey key) {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (System.nanoTime() < end) {
-            var readResult = read(key, FROM_HOME);
+            var readResult = read(key, ReadConsistency.FROM_HOME);
             if (readResult.state() == ReadResult.State.UNREACHED) {
                 return false;
             }

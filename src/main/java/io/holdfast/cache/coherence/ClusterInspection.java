@@ -28,7 +28,7 @@ final class ClusterInspection implements CoherenceInspector {
     @Override
     public Views of(CacheKey key, List<String> nodes) {
         var request =
-                new CoherenceMessage.InspectEntry(groups.of(key).node().group().name(), key);
+                new CoherenceMessage.InspectEntry(groups.of(key).node().group().name(), key, groups.supportsTracing());
         var asked =
                 nodes.stream().map(node -> groups.ask(node, request, TIMEOUT)).toList();
         AtHome home = null;
@@ -45,7 +45,8 @@ final class ClusterInspection implements CoherenceInspector {
                                     seen.version(),
                                     seen.readable(),
                                     seen.leaseMillis(),
-                                    seen.clients()));
+                                    seen.clients(),
+                                    seen.recording()));
             var said = seen == null ? null : seen.home();
             // A home that does not know yet that it was deposed has a lower term.
             if (said != null && (home == null || said.term() > home.term())) {

@@ -4,6 +4,7 @@ import io.holdfast.cache.access.BackingStore;
 import io.holdfast.cache.access.ClientLeases;
 import io.holdfast.cache.access.CoherenceInspector;
 import io.holdfast.cache.access.CountersByCache;
+import io.holdfast.cache.access.EntryRelay;
 import io.holdfast.cache.access.EntryRouter;
 import io.holdfast.cache.access.ReadThrough;
 import io.holdfast.cache.access.VictimSelection;
@@ -138,6 +139,11 @@ class CoherenceConfiguration {
             ObjectProvider<BackingStore> store) {
         return new ReadThrough(
                 new CoherentEntryAccess(groups, clock), entryRouter, store.getIfAvailable(() -> BackingStore.NONE));
+    }
+
+    @Bean
+    EntryRelay entryRelay(CoherentGroups groups, ReadThrough entryAccess) {
+        return groups.relay(entryAccess);
     }
 
     @Bean

@@ -9,6 +9,8 @@ import io.holdfast.cache.ClientRenewal;
 import io.holdfast.cache.ClientView;
 import io.holdfast.cache.CopyUse;
 import io.holdfast.cache.access.CoherenceInspector;
+import io.holdfast.cache.access.EntryRelay;
+import io.holdfast.cache.partition.CachePrimitive;
 import io.holdfast.cache.protocol.CopyGrant;
 import io.holdfast.cache.protocol.InvalidationScope;
 import io.holdfast.cache.protocol.MessageToHome;
@@ -16,6 +18,8 @@ import io.holdfast.cache.protocol.MessageToNode;
 import io.holdfast.cluster.TermConfirmation;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Payload;
+import io.holdfast.core.Request;
+import io.holdfast.core.Result;
 import io.holdfast.core.Since;
 import io.holdfast.wire.Codec;
 import java.util.Arrays;
@@ -87,8 +91,15 @@ sealed interface CoherenceMessage {
 
     record Noted() implements CoherenceMessage {}
 
-    /** Asks a node for the state of an entry. */
-    record InspectEntry(String group, CacheKey key) implements CoherenceMessage {}
+    /**
+     * Asks a node for the state of an entry.
+     *
+     * @param records whether the node is to record the entry's transitions, and to return them
+     */
+    record InspectEntry(
+            String group,
+            CacheKey key,
+            @Since(FeatureBound.SAFE_DEFAULTS) boolean records) implements CoherenceMessage {}
 
     /**
      * The state of an entry on a node.
@@ -102,7 +113,8 @@ sealed interface CoherenceMessage {
             boolean readable,
             long leaseMillis,
             CoherenceInspector.@Nullable AtHome home,
-            @Since(FeatureBound.REVISED_RULES) List<String> clients)
+            @Since(FeatureBound.REVISED_RULES) List<String> clients,
+            @Since(FeatureBound.SAFE_DEFAULTS) CoherenceInspector.@Nullable Recording recording)
             implements CoherenceMessage {}
 
     /** Asks a node how many copies it has, and how long its leases last. */
@@ -154,6 +166,22 @@ sealed interface CoherenceMessage {
     /** The answer of a node that cannot decode the request, or encode its response. */
     record CodecFailure(String reason) implements CoherenceMessage {}
 
+    /** Asks a node to act as for a client of its own. This message and the following ones require feature level 11. */
+    sealed interface RelayRequest extends CoherenceMessage {
+        CacheKey key();
+    }
+
+    record RelayRead(CacheKey key) implements RelayRequest {}
+
+    record ReadRelayed(EntryRelay.Probe probe) implements CoherenceMessage {}
+
+    record RelayChange(CacheKey key, Request request) implements RelayRequest {}
+
+    record ChangeRelayed(Result result, long sequence, boolean replayed) implements CoherenceMessage {}
+
+    /** @param uncertain whether a change may take effect nevertheless */
+    record RelayFailure(String reason, boolean uncertain) implements CoherenceMessage {}
+
     List<Class<? extends Record>> TYPES = List.of(
             Read.class,
             ReadReply.class,
@@ -179,12 +207,17 @@ sealed interface CoherenceMessage {
             VictimsSelected.class,
             AskUses.class,
             UsesReported.class,
-            CodecFailure.class);
+            CodecFailure.class,
+            RelayRead.class,
+            ReadRelayed.class,
+            RelayChange.class,
+            ChangeRelayed.class,
+            RelayFailure.class);
 
     /** Encodes and decodes messages. */
     final class MessageCodec {
 
-        private final Codec codec = new Codec(List.of());
+        private final Codec codec = new Codec(List.of(CachePrimitive.CACHE));
 
         Payload write(CoherenceMessage coherenceMessage) {
             var body = codec.encodeRecord((Record) coherenceMessage);

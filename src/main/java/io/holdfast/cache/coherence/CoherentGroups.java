@@ -5,6 +5,8 @@ import io.holdfast.cache.CacheEvent;
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheName;
 import io.holdfast.cache.access.CoherenceInspector;
+import io.holdfast.cache.access.EntryAccess;
+import io.holdfast.cache.access.EntryRelay;
 import io.holdfast.cache.access.EntryRouter;
 import io.holdfast.cache.access.VictimSelection;
 import io.holdfast.cache.protocol.MessageToNode;
@@ -28,6 +30,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +65,8 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
     private final LocalClientLeases clientLeases;
     private final List<Part> parts = new ArrayList<>();
     private final PeriodicTask ticker;
+    private volatile Function<CoherenceMessage.RelayRequest, CoherenceMessage> relayed =
+            _ -> new CoherenceMessage.RelayFailure("the chosen node is starting", false);
     private volatile boolean closed;
 
     /** The constructor's parameters. */
@@ -197,6 +202,23 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
         return parts.get(entryRouter.of(key));
     }
 
+    /** The number of the entry's data group. */
+    int numberOf(CacheKey key) {
+        return entryRouter.of(key);
+    }
+
+    /** Whether every node can record transitions and answer relayed requests. */
+    boolean supportsTracing() {
+        return featureLevel.agreed() >= FeatureBound.SAFE_DEFAULTS;
+    }
+
+    /** Returns a relay, and lets it answer the relayed requests of other nodes. */
+    EntryRelay relay(EntryAccess entryAccess) {
+        var relay = new PeerEntryRelay(this, entryAccess);
+        relayed = relay::answer;
+        return relay;
+    }
+
     DataGroup group(int number) {
         return entryRouter.group(number);
     }
@@ -241,7 +263,8 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
                 new CoherenceMessage.UsesReported(named(asked.group()).node().takeUses(asked.cache(), asked.keys()));
             case CoherenceMessage.ClientRequest request -> clientLeases.answer(request);
             case CoherenceMessage.ListClients _ -> new CoherenceMessage.ClientsListed(clients.views());
-            case CoherenceMessage.InspectEntry look -> seen(named(look.group()), look.key());
+            case CoherenceMessage.InspectEntry look -> seen(named(look.group()), look.key(), look.records());
+            case CoherenceMessage.RelayRequest request -> relayed.apply(request);
             case CoherenceMessage.Survey _ ->
                 new CoherenceMessage.Surveyed(
                         parts.stream().map(part -> part.node().copyCounts()).toList());
@@ -249,7 +272,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
         };
     }
 
-    private CoherenceMessage.EntryStatus seen(Part part, CacheKey key) {
+    private CoherenceMessage.EntryStatus seen(Part part, CacheKey key, boolean records) {
         var view = part.home().view(key);
         var home = view == null
                 ? null
@@ -261,7 +284,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
                         view.awaited(),
                         view.changes(),
                         view.sweeping());
-        return part.node().seen(key, home);
+        return part.node().seen(key, home, records);
     }
 
     /** See {@link CoherenceCalls#ask}. */

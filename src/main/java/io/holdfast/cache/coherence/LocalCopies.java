@@ -14,11 +14,13 @@ import io.holdfast.cache.protocol.MessageToHome;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.core.Request;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,8 @@ final class LocalCopies {
      */
     record Clients(ClientCopies copies, int group) {}
 
+    private static final long LEASE_CHECK_NANOS = 5_000_000;
+
     private final DataGroup group;
     private final ClientCopies clients;
     private final int groupNumber;
@@ -51,6 +55,7 @@ final class LocalCopies {
     private final ReentrantLock lock = new ReentrantLock();
     private final RemoteReads remoteReads;
     private final LocalWrites changes;
+    private final TransitionRecorder recorder;
     private boolean closed;
     private volatile long lastReadMillis = Long.MIN_VALUE;
 
@@ -80,6 +85,8 @@ final class LocalCopies {
         this.agent = new CacheAgent<>(near, clock.wallMillis() << 10);
         this.remoteReads = new RemoteReads(near, agent, clock, homeClient, refreshMeters, lock);
         this.changes = new LocalWrites(group, agent, clock, homeClient, this.clients, lock);
+        this.recorder = new TransitionRecorder(near, clock, agent);
+        agent.reportTo(recorder);
     }
 
     /** The home is not told while a client has the entry: it must continue to send invalidations to this node. */
@@ -169,6 +176,17 @@ final class LocalCopies {
         if (now - lastReadMillis > 1_000 || lastReadMillis == Long.MIN_VALUE) {
             lastReadMillis = now;
             onRead.run();
+        }
+    }
+
+    /** Requests a lease as a read does, and waits until this node has one or the time is over. */
+    void awaitLease(Duration timeout) {
+        noteRead(clock.millis());
+        long end = System.nanoTime() + timeout.toNanos();
+        while (leaseMillis() <= 0
+                && System.nanoTime() < end
+                && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(LEASE_CHECK_NANOS);
         }
     }
 
@@ -298,16 +316,30 @@ final class LocalCopies {
         }
     }
 
-    /** @param home what this node knows as the home of the entry */
-    CoherenceMessage.EntryStatus seen(CacheKey key, CoherenceInspector.@Nullable AtHome home) {
+    /**
+     * Inspects the entry. That is no hit, but it keeps the lease of a readable copy in use.
+     *
+     * @param home what this node knows as the home of the entry
+     * @param records whether to record the entry's transitions, and to return them
+     */
+    CoherenceMessage.EntryStatus seen(CacheKey key, CoherenceInspector.@Nullable AtHome home, boolean records) {
         lock.lock();
         try {
             long now = clock.millis();
-            var cachedCopy = near.get(key);
+            var cachedCopy = near.peek(key);
             boolean isReadable = cachedCopy != null && agent.isReadable(cachedCopy, now);
+            if (isReadable) {
+                noteRead(now);
+            }
             long version = cachedCopy == null ? 0 : cachedCopy.value().lookup().version();
             return new CoherenceMessage.EntryStatus(
-                    agent.view(key).state(), version, isReadable, leaseMillis(), home, clients.holders(key));
+                    agent.view(key).state(),
+                    version,
+                    isReadable,
+                    leaseMillis(),
+                    home,
+                    clients.holders(key),
+                    records ? recorder.inspect(key) : null);
         } finally {
             lock.unlock();
         }

@@ -44,9 +44,15 @@ final class NearCache implements CopyStore<CachedValue> {
         return cachedCopies.getIfPresent(key);
     }
 
+    /** Returns the copy without counting that as an access. */
+    @Nullable
+    CachedCopy<CachedValue> peek(CacheKey key) {
+        return cachedCopies.policy().getIfPresentQuietly(key);
+    }
+
     /** See {@link CachedCopy#takeHits}; does not count as an access of the copy. */
     int takeHits(CacheKey key) {
-        var cachedCopy = cachedCopies.policy().getIfPresentQuietly(key);
+        var cachedCopy = peek(key);
         return cachedCopy == null ? 0 : cachedCopy.takeHits();
     }
 

@@ -217,7 +217,7 @@ public final class CacheMachine implements Machine<CacheCommand>, QueryableMachi
             case CacheQuery.SelectVictims crowd ->
                 PartitionQueries.oldestVictims(find(crowd.cache()), crowd.limit(), crowd.minimum());
             case CacheQuery.Dirty dirty -> PartitionQueries.dirty(find(dirty.cache()), dirty, nowMillis);
-            case CacheQuery.Keys keys -> PartitionQueries.keys(find(keys.cache()), keys);
+            case CacheQuery.Keys keys -> PartitionQueries.keys(find(keys.cache()), keys, nowMillis);
             case CacheQuery.OfPrefix(var cache, var prefix) -> PartitionQueries.prefix(find(cache), prefix, nowMillis);
             case CacheQuery.ListPartitions roll -> roll(roll);
             case CacheQuery.ListDisposable _ ->

@@ -234,7 +234,7 @@ final class PartitionQueries {
                 remainingMillis(until, now));
     }
 
-    static KeyPage keys(@Nullable CachePartition partition, CacheQuery.Keys query) {
+    static KeyPage keys(@Nullable CachePartition partition, CacheQuery.Keys query, long now) {
         var keys = new ArrayList<KeyMark>();
         if (partition == null) {
             return new KeyPage(keys, null);
@@ -253,8 +253,9 @@ final class PartitionQueries {
                 return new KeyPage(keys, last);
             }
             last = row.key;
-            if (!row.isGone() && !isPurged(partition, row)) {
-                keys.add(new KeyMark(row.key, row.version, kindOf(row), row.size));
+            if (!row.isGone() && !isPurged(partition, row) && (query.tag() == null || row.tags.contains(query.tag()))) {
+                boolean stale = query.marksStale() && freshUntil(partition, row) <= now;
+                keys.add(new KeyMark(row.key, row.version, kindOf(row), row.size, stale));
             }
         }
         return new KeyPage(keys, null);

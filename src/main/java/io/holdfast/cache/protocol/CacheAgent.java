@@ -2,6 +2,7 @@ package io.holdfast.cache.protocol;
 
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheName;
+import io.holdfast.cache.TransitionCause;
 import io.holdfast.cache.protocol.MessageToHome.Evicted;
 import io.holdfast.cache.protocol.MessageToHome.Invalidated;
 import io.holdfast.cache.protocol.MessageToHome.RefreshRequest;
@@ -112,6 +113,7 @@ public final class CacheAgent<V> {
 
     private final CopyStore<V> copyStore;
     private final Map<CacheKey, Pending> pending = new TreeMap<>();
+    private CopyObserver observer = CopyObserver.NONE;
     private long lastId;
     private int refreshes;
     private long latestTerm;
@@ -121,6 +123,10 @@ public final class CacheAgent<V> {
     public CacheAgent(CopyStore<V> copyStore, long lastId) {
         this.copyStore = copyStore;
         this.lastId = lastId;
+    }
+
+    public void reportTo(CopyObserver newObserver) {
+        observer = newObserver;
     }
 
     /** The incarnation of the current lease; 0 if there is none. */
@@ -159,6 +165,7 @@ public final class CacheAgent<V> {
     public void renewed(long ofIncarnation, long untilMillis) {
         if (ofIncarnation == lease.incarnation()) {
             lease = new Lease(ofIncarnation, Math.max(lease.untilMillis(), untilMillis));
+            observer.changed(TransitionCause.LEASE_RENEWED);
         }
     }
 
@@ -171,6 +178,7 @@ public final class CacheAgent<V> {
     /** Ends the lease. Its copies become unreadable but stay in memory, because removing them takes linear time. */
     public void stopped() {
         lease = Lease.NONE;
+        observer.changed(TransitionCause.LEASE_ENDED);
     }
 
     /** Starts a read; returns null if a read of this entry is already in flight, which the caller may join. */
@@ -206,7 +214,9 @@ public final class CacheAgent<V> {
         }
         boolean isInvalidated = under.readIsInvalidated;
         abandon(read);
-        return isInvalidated ? null : keep(read.key(), answer, under.isDowngraded, read.sentMillis(), nowMillis);
+        var kept = isInvalidated ? null : keep(read.key(), answer, under.isDowngraded, read.sentMillis(), nowMillis);
+        observer.changed(read.key(), read.isRefresh() ? TransitionCause.REFRESH : TransitionCause.READ);
+        return kept;
     }
 
     /** Ends a read whose answer is no longer awaited; a late answer is not kept. */
@@ -229,6 +239,7 @@ public final class CacheAgent<V> {
             under.invalidate();
             under.writes.add(new PendingWrite(id));
             var cachedCopy = copyStore.remove(key);
+            observer.changed(key, TransitionCause.WRITE_STARTED);
             if (cachedCopy != null) {
                 dropped.add(new InvalidationScope.Dropped(
                         key, cachedCopy.grant().term(), cachedCopy.grant().number()));
@@ -246,7 +257,9 @@ public final class CacheAgent<V> {
         }
         under.writes.remove(mine);
         removeIfEmpty(key, under);
-        return mine.isInvalidated ? null : keep(key, answer, under.isDowngraded, write.sentMillis(), nowMillis);
+        var kept = mine.isInvalidated ? null : keep(key, answer, under.isDowngraded, write.sentMillis(), nowMillis);
+        observer.changed(key, TransitionCause.WRITE_COMMITTED);
+        return kept;
     }
 
     /** Abandons a write; its result will not be cached. */
@@ -296,6 +309,7 @@ public final class CacheAgent<V> {
     public Invalidated invalidate(Invalidate order, long nowMillis) {
         noteTerm(order.term());
         var cachedCopy = copyStore.remove(order.key());
+        observer.changed(order.key(), TransitionCause.INVALIDATION);
         var under = pending.get(order.key());
         if (under != null) {
             under.invalidate();
@@ -328,6 +342,7 @@ public final class CacheAgent<V> {
     public TagsInvalidated invalidate(InvalidateTags order) {
         noteTerm(order.term());
         copyStore.removeTagged(order.cache(), order.tags());
+        observer.changed(TransitionCause.PURGE);
         pending.forEach((key, under) -> {
             if (isOf(key, order.cache())) {
                 under.invalidate();
@@ -348,6 +363,7 @@ public final class CacheAgent<V> {
                 && cachedCopy.grant().term() == order.term()
                 && cachedCopy.grant().number() <= order.grant()) {
             cachedCopy.become(CopyState.SHARED);
+            observer.changed(order.key(), TransitionCause.DOWNGRADE);
         }
         var under = pending.get(order.key());
         if (under != null) {
@@ -360,6 +376,7 @@ public final class CacheAgent<V> {
         var cachedCopy = copyStore.get(key);
         if (cachedCopy != null && cachedCopy.state() == CopyState.MODIFIED) {
             cachedCopy.become(CopyState.EXCLUSIVE);
+            observer.changed(key, TransitionCause.WRITE_BACK);
         }
     }
 
@@ -367,6 +384,7 @@ public final class CacheAgent<V> {
      * A copy was evicted for lack of space; the results of requests in flight for its entry will not be kept either.
      */
     public Evicted evicted(CacheKey key, CachedCopy<V> cachedCopy) {
+        observer.changed(key, TransitionCause.EVICTION);
         var under = pending.get(key);
         if (under != null) {
             under.invalidate();
@@ -379,6 +397,7 @@ public final class CacheAgent<V> {
         if (term > latestTerm) {
             latestTerm = term;
             copyStore.all().forEach(cachedCopy -> cachedCopy.become(CopyState.SHARED));
+            observer.changed(TransitionCause.NEW_HOME);
         }
     }
 

@@ -219,6 +219,16 @@ public final class CacheRouter {
      * @param part the part of the request; see {@link DataGroupMutation#submit}
      */
     public DataGroupReply submit(DataGroupMutation mutation, String part, int group, CacheCommand command) {
+        return submit(mutation, part, group, command, request -> entryAccess.change(group, request));
+    }
+
+    /** @param submitter commits a request in the group */
+    DataGroupReply submit(
+            DataGroupMutation mutation,
+            String part,
+            int group,
+            CacheCommand command,
+            Function<Request, DataGroupReply> submitter) {
         var cache = known(Objects.requireNonNull(command.cache()));
         if (cache != null) {
             ensurePartition(cache, group);
@@ -226,7 +236,7 @@ public final class CacheRouter {
         return withPartition(group, command, attempts -> {
             // Each refusal is stored under its own idempotency key.
             var name = part + "~".repeat(attempts);
-            return mutation.submit(group(group).name(), request -> entryAccess.change(group, request), name, command);
+            return mutation.submit(group(group).name(), submitter, name, command);
         });
     }
 

@@ -48,7 +48,8 @@ public final class EntryInspection {
         return views.refreshCounts(cache);
     }
 
-    private List<String> nodes(String group) {
+    /** The nodes that may keep copies of the group's entries. */
+    public List<String> nodes(String group) {
         var view = coordinationGroup.view();
         var named = view.groups().stream()
                 .filter(one -> one.group().equals(group))

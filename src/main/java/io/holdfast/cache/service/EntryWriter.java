@@ -11,9 +11,11 @@ import io.holdfast.cache.CacheResult.Refused;
 import io.holdfast.cache.CacheResult.Written;
 import io.holdfast.cache.access.EntryAccess;
 import io.holdfast.cluster.DataGroupReply;
+import io.holdfast.core.Request;
 import io.holdfast.core.Result;
 import io.holdfast.web.Results;
 import io.holdfast.web.routing.DataGroupMutation;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -40,18 +42,29 @@ public final class EntryWriter {
     /** Applies the command in the entry's data group. If the cache is full, evicts entries and retries once. */
     public CacheResult change(CacheKey key, String part, CacheCommand command, DataGroupMutation mutation) {
         int home = cacheRouter.homeOf(key);
+        return change(key, part, command, mutation, request -> entryAccess.change(home, request));
+    }
+
+    /** @param submitter commits a request in the entry's data group */
+    CacheResult change(
+            CacheKey key,
+            String part,
+            CacheCommand command,
+            DataGroupMutation mutation,
+            Function<Request, DataGroupReply> submitter) {
+        int home = cacheRouter.homeOf(key);
         var name = part;
-        var reply = cacheRouter.submit(mutation, name, home, command);
+        var reply = cacheRouter.submit(mutation, name, home, command, submitter);
         for (int again = 1; again <= SETTLE_MAX && isElsewhere(reply) && entryAccess.settle(key); again++) {
             name = part + "settled" + again;
-            reply = cacheRouter.submit(mutation, name, home, command);
+            reply = cacheRouter.submit(mutation, name, home, command, submitter);
         }
         if (reply.result() instanceof Refused refused && refused.reason() == Reason.FULL) {
             eviction.evict(key.cache(), home);
             // A stored refusal occupies its idempotency key. A free key must be reused, or a client's retry would
             // repeat the change.
             boolean isStored = reply.replayed() || mutation.storesTemporaryRejections();
-            reply = cacheRouter.submit(mutation, isStored ? part + "room" : name, home, command);
+            reply = cacheRouter.submit(mutation, isStored ? part + "room" : name, home, command, submitter);
         }
         if (mayCrowd(reply.result())) {
             eviction.begin(key.cache(), home);

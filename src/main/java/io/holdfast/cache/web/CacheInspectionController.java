@@ -6,6 +6,7 @@ import io.holdfast.cache.CacheQuery.OfEntry;
 import io.holdfast.cache.CacheQueryResult;
 import io.holdfast.cache.CacheQueryResult.KeyMark;
 import io.holdfast.cache.CacheQueryResult.NodeLease;
+import io.holdfast.cache.access.CoherenceInspector;
 import io.holdfast.cache.service.CacheRouter;
 import io.holdfast.cache.service.EntryInspection;
 import io.holdfast.cache.service.EntryReader;
@@ -17,6 +18,7 @@ import io.holdfast.cache.web.CacheNodeResponses.NodesView;
 import io.holdfast.cache.web.CacheResponses.KeyPageView;
 import io.holdfast.cache.web.CacheResponses.KeyView;
 import io.holdfast.cache.web.CacheResponses.StatsView;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.FeatureMissingException;
 import io.holdfast.web.Api;
 import io.holdfast.web.Page;
@@ -75,12 +77,24 @@ class CacheInspectionController {
                     Integer limit,
             @Parameter(description = "The cursor of the previous page") @RequestParam(required = false) @Nullable
                     String cursor,
-            @Parameter(description = "Only keys with this prefix") @RequestParam(defaultValue = "") String prefix) {
+            @Parameter(description = "Only keys with this prefix") @RequestParam(defaultValue = "") String prefix,
+            @Parameter(description = "Only entries with this tag") @RequestParam(required = false) @Nullable
+                    String tag) {
         var found = cacheRouter.existing(cache);
         var row = Page.rowBefore(cursor);
         int rows = RequestInput.limit(limit);
         Page.reserve(rows * cacheRouter.groups().size());
-        var asked = new Keys(found.cache(), row == null ? "" : row, rows, prefix.isEmpty() ? null : prefix);
+        boolean marksStale = cacheRouter.supports(FeatureBound.SAFE_DEFAULTS);
+        var asked = new Keys(
+                found.cache(),
+                row == null ? "" : row,
+                rows,
+                prefix.isEmpty() ? null : prefix,
+                marksStale,
+                tag == null ? null : EntryTags.read(tag));
+        if (tag != null && !marksStale) {
+            throw new FeatureMissingException("\"tag\" is accepted once every node of the cluster runs this version");
+        }
         if (!prefix.isEmpty() && !cacheRouter.hasRevisedRules()) {
             throw new FeatureMissingException(
                     "\"prefix\" is accepted once every node of the cluster runs this version");
@@ -119,14 +133,16 @@ class CacheInspectionController {
     }
 
     private static KeyView view(KeyMark mark) {
-        return new KeyView(mark.key(), Long.toString(mark.version()), RequestInput.word(mark.kind()), mark.size());
+        return new KeyView(
+                mark.key(), Long.toString(mark.version()), RequestInput.word(mark.kind()), mark.size(), mark.stale());
     }
 
     @GetMapping("/caches/{cache}/entries/{key}/line")
     @Operation(operationId = "getCacheLine", summary = "Locate an entry and its copies", description = """
             Returns the entry's state, read linearizably; what its home knows about copies; and the copy on each node \
             as that node reports it. These reports are not a consistent snapshot. A node that does not answer within \
-            half a second has the state `UNKNOWN`.""")
+            half a second has the state `UNKNOWN`. For ten minutes after this request, each node records the \
+            transitions of its copy, which later requests return. It does so for up to 32 entries per data group.""")
     LineView line(
             @PathVariable String cache,
             @Parameter(description = "The key", example = "alice") @PathVariable String key) {
@@ -149,9 +165,20 @@ class CacheInspectionController {
                 entryLookup.windows().staleMillis(),
                 entryLookup.windows().errorMillis(),
                 entryLookup.tags(),
-                String.valueOf(entryReader.copy(name).copyState()),
+                localState(seen),
                 HomeLineView.of(seen.home()),
                 seen.nodes().stream().map(NodeLineView::of).toList());
+    }
+
+    /** Taken from the inspection, because a read of the copy would count as a hit. */
+    private String localState(CoherenceInspector.Views seen) {
+        return seen.nodes().stream()
+                .filter(one -> one.node().equals(entryReader.node())
+                        && one.readable()
+                        && one.state().length() == 1)
+                .map(CoherenceInspector.AtNode::state)
+                .findAny()
+                .orElse("I");
     }
 
     private static String state(CacheQueryResult.Kind kind) {

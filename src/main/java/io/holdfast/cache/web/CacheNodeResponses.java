@@ -3,7 +3,9 @@ package io.holdfast.cache.web;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.holdfast.cache.CacheQueryResult;
 import io.holdfast.cache.access.CoherenceInspector;
+import io.holdfast.web.RequestInput;
 import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -115,7 +117,11 @@ final class CacheNodeResponses {
             long leaseMillis,
 
             @Schema(description = "Clients of the node that may have a copy")
-            List<String> clients) {
+            List<String> clients,
+
+            @Schema(description = "Null if the node did not answer, and during an upgrade from a version without it")
+            @Nullable
+            RecordingView recording) {
 
         static NodeLineView of(CoherenceInspector.AtNode node) {
             return new NodeLineView(
@@ -124,7 +130,58 @@ final class CacheNodeResponses {
                     Long.toString(node.version()),
                     node.readable(),
                     Math.max(0, node.leaseMillis()),
-                    node.clients());
+                    node.clients(),
+                    RecordingView.of(node.recording()));
+        }
+    }
+
+    /** The transitions that a node has recorded for its copy of an entry. */
+    @Schema(name = "CacheLineRecording")
+    record RecordingView(
+            @Schema(description = "When the recording began, by the node's clock")
+            String since,
+
+            @Schema(description = "The number of earlier transitions that are no longer listed")
+            long omitted,
+
+            @Schema(description = "The latest 64, oldest first")
+            List<TransitionView> transitions) {
+
+        static @Nullable RecordingView of(CoherenceInspector.@Nullable Recording recording) {
+            return recording == null
+                    ? null
+                    : new RecordingView(
+                            Instant.ofEpochMilli(recording.sinceEpochMillis()).toString(),
+                            recording.omitted(),
+                            recording.transitions().stream()
+                                    .map(TransitionView::of)
+                                    .toList());
+        }
+    }
+
+    /** A change of state of a node's copy. A copy that may not be read counts as I. */
+    @Schema(name = "CacheLineTransition")
+    record TransitionView(
+            @Schema(description = "The time by the node's clock")
+            String at,
+
+            @Schema(description = "M, E, S or I") String from,
+            @Schema(description = "M, E, S or I") String to,
+
+            @Schema(description = "The version of the copy that the node has afterwards, or else had before")
+            String version,
+
+            @Schema(description = """
+                    read, refresh, write-started, write-committed, invalidation, purge, downgrade, write-back, \
+                    new-home, eviction, expiry, lease-ended or lease-renewed""") String cause) {
+
+        static TransitionView of(CoherenceInspector.Transition transition) {
+            return new TransitionView(
+                    Instant.ofEpochMilli(transition.epochMillis()).toString(),
+                    transition.from(),
+                    transition.to(),
+                    Long.toString(transition.version()),
+                    RequestInput.word(transition.cause()));
         }
     }
 

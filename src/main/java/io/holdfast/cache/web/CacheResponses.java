@@ -32,6 +32,9 @@ final class CacheResponses {
             @Schema(description = "The version at which the cache was created")
             String birth,
 
+            @Schema(description = "The principal that created the cache, and may delete it as a writer") @Nullable
+            String creator,
+
             long maxBytes,
 
             @Schema(description = "How long entries without a lifetime of their own are fresh; 0 if they never expire")
@@ -71,6 +74,7 @@ final class CacheResponses {
                     cache.cache().value(),
                     Long.toString(cache.version()),
                     Long.toString(cache.birth()),
+                    cache.creator(),
                     settings.bytesMax(),
                     settings.windows().freshMillis(),
                     settings.windows().staleMillis(),
@@ -216,7 +220,10 @@ final class CacheResponses {
 
             @Schema(description = "present, kept or absent") String state,
 
-            int bytes) {}
+            int bytes,
+
+            @Schema(description = "Whether the entry's freshness has ended")
+            boolean stale) {}
 
     /** A page of keys. */
     @Schema(name = "CacheKeyPage")

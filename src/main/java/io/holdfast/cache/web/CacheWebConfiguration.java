@@ -37,6 +37,8 @@ class CacheWebConfiguration {
                 Map.of(
                         "entries/",
                         CacheLimits.VALUE_BYTES_MAX,
+                        "entries/edit",
+                        BATCH_BYTES_MAX,
                         "entries/batch-put",
                         BATCH_BYTES_MAX,
                         "entries/batch-get",

@@ -51,7 +51,8 @@ final class JsonValues {
             case TEXT ->
                 ValueCompression.content(
                         type(item, "text/plain;charset=utf-8"), text(value).getBytes(StandardCharsets.UTF_8));
-            case BASE64 -> ValueCompression.content(type(item, "application/octet-stream"), octets(text(value)));
+            case BASE64 ->
+                ValueCompression.content(type(item, "application/octet-stream"), octets("value", text(value)));
         };
     }
 
@@ -66,11 +67,11 @@ final class JsonValues {
         return value.asString();
     }
 
-    private static byte[] octets(String text) {
+    static byte[] octets(String field, String text) {
         try {
             return Base64.getDecoder().decode(text);
         } catch (IllegalArgumentException _) {
-            throw ProblemException.badRequest("\"value\" is not base64: " + RequestInput.quoted(text));
+            throw ProblemException.badRequest("\"" + field + "\" is not base64: " + RequestInput.quoted(text));
         }
     }
 

@@ -11,7 +11,6 @@ import io.holdfast.web.JsonMergePatch;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestMemory;
 import io.holdfast.web.routing.StoredJson;
-import java.time.Duration;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -19,8 +18,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** Applies merge patches to JSON entries (RFC 7396). */
 @Component
 final class MergePatch {
-
-    private static final ReadConsistency AT_THE_HOME = new ReadConsistency(true, false, Duration.ZERO, Duration.ZERO);
 
     /** The old value, the new one, and the entry for the log. */
     private static final long VALUE_COPIES = 3;
@@ -34,7 +31,7 @@ final class MergePatch {
     }
 
     ReadResult read(CacheKey key) {
-        return entryAccess.read(key, AT_THE_HOME);
+        return entryAccess.read(key, ReadConsistency.FROM_HOME);
     }
 
     EntryContent merge(CacheKey key, EntryContent content, JsonNode change) {

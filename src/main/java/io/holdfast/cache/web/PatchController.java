@@ -7,7 +7,6 @@ import io.holdfast.cache.CacheCommand.Write;
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheResult.Reason;
 import io.holdfast.cache.CacheResult.Refused;
-import io.holdfast.cache.Freshness;
 import io.holdfast.cache.access.ReadResult;
 import io.holdfast.cache.service.CacheProblems;
 import io.holdfast.cache.service.CacheRouter;
@@ -147,22 +146,8 @@ class PatchController {
         }
         var content = mergePatch.merge(key, readResult.content(), change);
         long version = condition >= CacheCommand.NO_VERSION ? condition : readResult.version();
-        var patched = new NewEntry(content, rest(readResult), readResult.tags());
+        var patched = new NewEntry(content, readResult.remainingWindows(), readResult.tags());
         cacheRouter.requireToFit(cacheRouter.cache(key.cache().value()), key.key(), patched);
         return new Write(key, patched, version, null);
-    }
-
-    /** The remaining lifetime of the entry. A stale entry stays stale, and its stale windows do not start again. */
-    private static Freshness rest(ReadResult readResult) {
-        var freshness = readResult.windows();
-        long left = readResult.remainingMillis();
-        if (left == ReadResult.NEVER_EXPIRES) {
-            return freshness;
-        }
-        long stale = Math.max(0, -left);
-        return new Freshness(
-                Math.max(1, left),
-                Math.max(0, freshness.staleMillis() - stale),
-                Math.max(0, freshness.errorMillis() - stale));
     }
 }

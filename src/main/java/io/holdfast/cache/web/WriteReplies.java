@@ -77,6 +77,15 @@ final class WriteReplies {
         };
     }
 
+    /** The version that a write has created. */
+    static long version(CacheKey key, CacheResult result, DataGroupMutation mutation) {
+        return switch (result) {
+            case Written written -> written.version();
+            case Refused refused -> throw refuse(key, refused, mutation);
+            default -> throw Results.unexpected(result);
+        };
+    }
+
     private static URI location(CacheKey key) {
         return ResourcePath.of("caches", key.cache(), "entries", key.key());
     }

@@ -4,6 +4,7 @@ import static io.holdfast.cache.coherence.CoherentCluster.NODES;
 import static io.holdfast.cache.coherence.CoherentCluster.await;
 import static io.holdfast.cache.coherence.CoherentCluster.text;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.cache.CacheCommand;
 import io.holdfast.cache.CacheCommand.Write;
@@ -24,12 +25,15 @@ import io.holdfast.cache.access.ReadConsistency;
 import io.holdfast.cache.access.ReadResult.Source;
 import io.holdfast.cache.access.ReadResult.State;
 import io.holdfast.cache.protocol.HomeCopyView;
+import io.holdfast.core.FeatureBound;
+import io.holdfast.core.FeatureMissingException;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -105,6 +109,20 @@ class CoherentEntryAccessTest {
 
     private CacheKey key(String key) {
         return cluster.key(key);
+    }
+
+    @Test
+    void nodesOfThePreviousReleaseGetNoNewMessages() {
+        cluster.featureLevel = FeatureBound.SAFE_DEFAULTS - 1;
+        var groups = cluster.node("n1");
+        var relay = groups.relay(new CoherentEntryAccess(groups, SuspendAwareClock.of(InstantSource.system())));
+        long version = cluster.write("n1", "a", "one").version();
+
+        assertThat(cluster.look("n1", "a").nodes()).allMatch(one -> one.recording() == null);
+        assertThat(CoherentCluster.await(() -> relay.read("n1", key("a")), _ -> true)
+                        .version())
+                .isEqualTo(version);
+        assertThatThrownBy(() -> relay.read("n2", key("a"))).isInstanceOf(FeatureMissingException.class);
     }
 
     private static void sleep(Duration time) {
