@@ -1,4 +1,4 @@
-// The bodies of messages: in a table one line each, exactly as they were sent, and formatted on the page of a message.
+// The bodies of messages: one line each in a table, and indented on the page of a message.
 
 import {call} from '../api.js';
 import {redraw} from '../state.js';
@@ -10,13 +10,20 @@ const FETCHED_BYTES_MAX = 4096;
 const LINE_LENGTH = 80;
 const INDENTS_MAX = 20;
 
-/** The bodies on the page by the path of their message; a body never changes. @type {Map<string, {text: string, label: string, contentType: string, attributes: Record<string, string>}>} */
+/**
+ * The bodies on the page by the path of their message; a body never changes.
+ * @type {Map<string, {text: string, label: string, contentType: string, attributes: Record<string, string>}>}
+ */
 let known = new Map();
 
 /** The path of the message that is expanded. */
 let opened = '';
 
-/** The source text of a member of a JSON object. JSON.parse would round its numbers. @param {string} json @param {string} name */
+/**
+ * The source text of a member of a JSON object. JSON.parse would round its numbers.
+ * @param {string} json
+ * @param {string} name
+ */
 export function sourceOf(json, name) {
   let depth = 0;
   let start = -1;
@@ -49,15 +56,21 @@ function indented(json) {
   });
 }
 
-/** The body and attributes of one message. @param {{body: string, encoding: string, contentType?: string, attributes?: Record<string, string>}} props */
-export const Payload = ({body, encoding, contentType, attributes = {}}) => html`
-  <${Panel} title="Body" side=${muted([contentType, encoding === 'base64' && 'shown as base64'].filter(Boolean).join(', '))}>
-    ${body ? html`<pre class="value" tabindex="0">${encoding === 'json' ? indented(body) : body}</pre>` : html`<p class="none">The body is empty.</p>`}<//>
-  ${
-    Object.keys(attributes).length > 0 &&
-    html`<${Panel} title="Attributes">
-    <${Facts} of=${Object.entries(attributes).map(([name, value]) => [name, html`<code class="exact">${value}</code>`])} /><//>`
-  }`;
+/**
+ * The body and attributes of one message.
+ * @param {{body: string, encoding: string, contentType?: string, attributes?: Record<string, string>}} props
+ */
+export function Payload({body, encoding, contentType, attributes = {}}) {
+  const format = [contentType, encoding === 'base64' && 'shown as base64'].filter(Boolean).join(', ');
+  const facts = Object.entries(attributes).map(([name, value]) => [name, html`<code class="exact">${value}</code>`]);
+  return html`
+    <${Panel} title="Body" side=${muted(format)}>${
+      body
+        ? html`<pre class="value" tabindex="0">${encoding === 'json' ? indented(body) : body}</pre>`
+        : html`<p class="none">The body is empty.</p>`
+    }<//>
+    ${facts.length > 0 && html`<${Panel} title="Attributes"><${Facts} of=${facts} /><//>`}`;
+}
 
 /** @param {string} of */
 async function fetchBody(of) {
@@ -75,7 +88,11 @@ async function fetchBody(of) {
   }
 }
 
-/** Fetches the small bodies that are not known yet, and returns the messages. @param {string} queue @param {any[]} messages */
+/**
+ * Fetches the small bodies that are not known yet, and returns the messages.
+ * @param {string} queue
+ * @param {any[]} messages
+ */
 export async function readBodies(queue, messages) {
   const sizes = new Map(messages.map(message => [`${queue}/messages/${message.id}`, message.bytes]));
   known = new Map([...known].filter(([of]) => sizes.has(of)));
@@ -85,7 +102,11 @@ export async function readBodies(queue, messages) {
   return messages;
 }
 
-/** The content type and attributes, which are stored with the body; undefined until it is fetched. @param {string} queue @param {any} message */
+/**
+ * The content type and attributes, which are stored with the body; undefined until it is fetched.
+ * @param {string} queue
+ * @param {any} message
+ */
 export const envelope = (queue, message) => known.get(`${queue}/messages/${message.id}`);
 
 export function Body({queue, message}) {
@@ -100,8 +121,9 @@ export function Body({queue, message}) {
     }
     redraw();
   };
+  const label = isOpen ? 'Hide' : `Show ${bytes(message.bytes)}`;
   return html`${body?.label && muted(`${body.label}: `)}<code class="body">${isOpen ? body?.text : line}</code>
-    ${line !== body?.text && html` <button onClick=${toggle}>${isOpen ? 'Hide' : `Show ${bytes(message.bytes)}`}</button>`}`;
+    ${line !== body?.text && html` <button onClick=${toggle}>${label}</button>`}`;
 }
 
 /** Throws if the content type is JSON and the text is not. @param {string} content @param {string} contentType */
@@ -111,9 +133,8 @@ export function checkSyntax(content, contentType) {
       JSON.parse(content);
     }
   } catch (error) {
-    throw new Error(
-      `This is not valid JSON: ${/** @type {Error} */ (error).message}. Correct it, or use the content type text/plain.`,
-      {cause: error},
-    );
+    const {message} = /** @type {Error} */ (error);
+    const advice = 'Correct it, or use the content type text/plain.';
+    throw new Error(`This is not valid JSON: ${message}. ${advice}`, {cause: error});
   }
 }

@@ -2,16 +2,18 @@
 
 import {call, path} from '../api.js';
 import {CHARTS, readHistory} from '../history.js';
-import {hasRole} from '../state.js';
+import {app, hasRole} from '../state.js';
 import {bytes, counted, latency, number, percent, words} from '../text.js';
 import {Facts, html, Link, Mark, muted, Panel, to} from '../parts/basics.js';
 import {Charts} from '../parts/charts.js';
 import {Action} from '../parts/dialog.js';
-import {Filters} from '../parts/filters.js';
+import {FilterField, Filters} from '../parts/filters.js';
 import {listing, readRows, Rows, withFullStats} from '../parts/listing.js';
 import {marked} from '../parts/marks.js';
 import {count, List, names, numeric, size, text} from '../parts/table.js';
-import {deleteEntry, entryPage, writeEntry} from './entry.js';
+import {entryPage} from './entry.js';
+import {createEntry, deleteEntry, purgeByTag} from './entry-actions.js';
+import {decodeText} from './entry-values.js';
 import {createButton, deleteResource, editResource, Settings} from './settings.js';
 
 const list = listing({
@@ -71,22 +73,42 @@ const deleteByPrefix = (cache, prefix) => ({
   },
 });
 
+/** The states of the API, as the manual calls them. @type {Record<string, string>} */
+const ENTRY_STATES = {present: 'fresh', kept: 'retained', absent: 'negative'};
+
+/** @param {{state: string, stale?: boolean}} entry */
+const entryState = ({state, stale}) =>
+  state === 'present' && stale ? html`<${Mark} kind="warn">stale<//>` : (ENTRY_STATES[state] ?? state);
+
 /** @param {string} cache */
 const entryColumns = cache => [
   text('Key', one => html`<${Link} to=${['caches', cache, one.key]} />`),
-  text('State', 'state'),
+  text('State', entryState),
   numeric(String)('Version', 'version'),
   size('Size', 'bytes'),
   text('', one => hasRole('writer', 'cache', cache) && html`<${Action} action=${deleteEntry(cache, one)}>Delete<//>`),
 ];
 
 const PREVIEW_LENGTH = 200;
+const EMPTY_PAGES_MAX = 20;
 
-const preview = ({value, valueEncoding}) => {
-  const shown = valueEncoding === 'json' ? JSON.stringify(value) : value;
-  return valueEncoding === 'base64'
-    ? muted('binary')
-    : shown.slice(0, PREVIEW_LENGTH) + (shown.length > PREVIEW_LENGTH ? '…' : '');
+/** @param {{value: string}} entry its value is in base64 */
+function preview({value}) {
+  const content = decodeText(value);
+  if (content === undefined) {
+    return muted('binary');
+  }
+  const rest = content.length > PREVIEW_LENGTH ? '…' : '';
+  return html`<code class="exact">${content.slice(0, PREVIEW_LENGTH)}${rest}</code>`;
+}
+
+/** Skips the empty pages of a scan over keys that do not match. @param {Read} read @returns {Read} */
+const skippingEmptyPages = read => async (of, query) => {
+  let page = await read(of, query);
+  for (let skipped = 0; page.keys.length === 0 && page.cursor && skipped < EMPTY_PAGES_MAX; skipped++) {
+    page = await read(of, {...query, cursor: page.cursor});
+  }
+  return page;
 };
 
 /** @param {{cache: string}} props */
@@ -94,7 +116,73 @@ const Lookup = ({cache}) => html`<form class="acts" onSubmit=${event => {
   event.preventDefault();
   location.hash = to(['caches', cache, event.target.lookup.value]);
 }}>
-  <input name="lookup" aria-label="Key to look up" placeholder="Exact key" required autocomplete="off" spellcheck=${false} /><button>Look up</button></form>`;
+  <input name="lookup" aria-label="Key to look up" placeholder="Exact key" required autocomplete="off"
+    spellcheck=${false} /><button>Look up</button></form>`;
+
+/** @param {{of: string, settings: any, page: RowPage, query: Record<string, string>}} props */
+function Entries({of, settings: {cache, backing}, page, query: {prefix, tag, values}}) {
+  const toggled = to(['caches', cache], {prefix, tag, values: values ? '' : 'true'});
+  return html`<${Panel} title="Entries" get=${`${of}/entries`} query=${{prefix, tag}}
+    side=${html`<${Lookup} cache=${cache} />`}>
+    <${Filters}><${FilterField} id="tag" label="Tag" /><//>
+    <${Rows} page=${page} columns=${entryColumns(cache)} id=${row => row.key} none="No entries." />
+    <p>${
+      backing === 'none'
+        ? html`<a href=${toggled}>${values ? 'Hide values' : 'Watch values'}</a>`
+        : muted('Entries that only Redis has are not listed.')
+    }</p><//>`;
+}
+
+/** @param {{of: string, view: {entries: any[], problem?: string}, query: Record<string, string>}} props */
+const Values = ({of, view, query: {prefix, tag}}) => html`<${List} title="Values" get=${`${of}/view`} query=${{prefix}}
+  side=${tag && muted('Not filtered by tag')} rows=${view.entries} id=${row => row.key}
+  none=${view.problem ?? 'No entries.'} columns=${[
+    text('Key', 'key'),
+    numeric(String)('Version', 'version'),
+    text('State', row => row.stale && html`<${Mark} kind="warn">stale<//>`),
+    text('Value', preview),
+  ]} />`;
+
+/** @param {{clients: any[]}} props */
+const Clients = ({clients}) => html`<${List} title="Clients that keep copies" get="/cache-clients" rows=${clients}
+  id=${row => `${row.node} ${row.client}`}
+  none="No client has a lease. The Java client opens one for withLocalCopies()." columns=${[
+    text('Client', 'client'),
+    text('Node', 'node'),
+    count('Copies of all caches', 'copies'),
+    count('Unconfirmed invalidations', 'unconfirmed'),
+  ]} />`;
+
+/** @param {{of: string, stats: any}} props */
+const Statistics = ({of, stats}) => html`<${Panel} title="Statistics" get=${`${of}/stats`}>
+  <${Facts} of=${[
+    ['Evicted', number(stats.counts.evicted)],
+    ['Expired', number(stats.counts.expired)],
+    ['Pending write-back', stats.dirty > 0 && number(stats.dirty)],
+    [
+      'Local copies',
+      Object.entries(stats.lines)
+        .map(([state, copies]) => `${copies} ${state}`)
+        .join(', '),
+    ],
+    ...Object.entries(stats.gets).map(([result, times]) => [`Local reads: ${words(result)}`, number(times)]),
+  ]} /><//>`;
+
+/** A writer may delete only a cache that it has created. @param {any} data @param {Place} place */
+function toolbar({settings, stats}, {names: [name], query: {prefix, tag}}) {
+  const isOperator = hasRole('operator', 'cache', name);
+  const mayDelete = isOperator || settings.creator === app.me?.principal;
+  const entries = counted(stats.entries, 'entry', 'entries');
+  return (
+    hasRole('writer', 'cache', name) &&
+    html`<${Action} action=${createEntry(settings)} primary>Write entry<//>
+      <${Action} action=${editResource('cache', settings)}>Edit settings<//>
+      <${Action} action=${purgeByTag(name, tag)}>Purge by tag<//>
+      ${settings.backing === 'none' && html`<${Action} action=${deleteByPrefix(name, prefix)}>Delete by prefix<//>`}
+      ${isOperator && html`<${Action} action=${clear(name)}>Clear<//>`}
+      ${mayDelete && html`<${Action} action=${deleteResource('cache', settings, entries)} />`}`
+  );
+}
 
 /** @type {Page} */
 const one = {
@@ -102,77 +190,37 @@ const one = {
 
   load: async (place, read) => {
     const [name] = place.names;
+    const {prefix, tag} = place.query;
     const of = path`/caches/${name}`;
+    const keys = {of: `${of}/entries`, field: 'keys', query: {prefix, tag, limit: 20}, columns: entryColumns(name)};
     const settings = await read(of);
     const [stats, past, page, leases, values] = await Promise.all([
       read(`${of}/stats`),
       readHistory(`${of}/history`, read),
-      readRows(
-        {
-          of: `${of}/entries`,
-          field: 'keys',
-          query: {prefix: place.query.prefix, limit: 20},
-          columns: entryColumns(name),
-        },
-        place,
-        read,
-      ),
+      readRows(keys, place, skippingEmptyPages(read)),
       settings.clientCopies && hasRole('reader', 'cache') && read('/cache-clients'),
       place.query.values &&
-        read(`${of}/view`, {prefix: place.query.prefix}).catch(error => ({entries: [], problem: error.message})),
+        read(`${of}/view`, {prefix, base64: true}).catch(error => ({entries: [], problem: error.message})),
     ]);
     return {of, settings, stats, past, page, values, clients: leases?.clients};
   },
 
-  toolbar: ({settings, stats}, {names: [name], query: {prefix}}) => html`
-    ${
-      hasRole('writer', 'cache', name) &&
-      html`<${Action} action=${writeEntry(name)} primary>Write entry<//><${Action} action=${editResource('cache', settings)}>Edit settings<//>
-      ${settings.backing === 'none' && html`<${Action} action=${deleteByPrefix(name, prefix)}>Delete by prefix<//>`}`
-    }
-    ${
-      hasRole('operator', 'cache', name) &&
-      html`<${Action} action=${clear(name)}>Clear<//>
-      <${Action} action=${deleteResource('cache', settings, counted(stats.entries, 'entry', 'entries'))} />`
-    }`,
+  toolbar,
 
-  view: ({of, settings, stats, past, page, values, clients}, {names: [name], query: {prefix}}) => html`
-    <p class="lead">${counted(stats.entries, 'entry', 'entries')}, ${bytes(stats.bytes)} of ${bytes(stats.maxBytes)}.
-      ${settings.eviction === 'none' && ' Entries are never evicted; a full cache refuses to grow.'}
-      ${stats.unavailableGroups.length > 0 && ` The counts exclude unavailable groups: ${stats.unavailableGroups.join(', ')}.`}</p>
-    <${Charts} of=${`${of}/history`} history=${past} charts=${[CHARTS.cacheReads, CHARTS.cacheWrites, CHARTS.cacheSize]} />
-    <${Panel} title="Entries" get=${`${of}/entries`} query=${{prefix}} side=${html`<${Lookup} cache=${name} />`}>
-      <${Filters} /><${Rows} page=${page} columns=${entryColumns(name)} id=${row => row.key} none="No entries." />
-      ${settings.backing === 'none' && html`<p><a href=${to(['caches', name], {prefix, values: values ? '' : 'true'})}>${values ? 'Hide values' : 'Watch values'}</a></p>`}<//>
-    ${
-      values &&
-      html`<${List} title="Values" get=${`${of}/view`} query=${{prefix}} rows=${values.entries} id=${one => one.key} none=${values.problem ?? 'No entries.'}
-      columns=${[text('Key', 'key'), numeric(String)('Version', 'version'), text('Value', preview)]} />`
-    }
-    ${
-      clients &&
-      html`<${List} title="Clients that keep copies" get=${path`/cache-clients`} rows=${clients} id=${one => `${one.node} ${one.client}`}
-      none="No client has a lease. The Java client opens one for withLocalCopies()." columns=${[
-        text('Client', 'client'),
-        text('Node', 'node'),
-        count('Copies of all caches', one => one.copies),
-        count('Unconfirmed invalidations', one => one.unconfirmed),
-      ]} />`
-    }
-    <${Panel} title="Statistics" get=${`${of}/stats`}>
-      <${Facts} of=${[
-        ['Evicted', number(stats.counts.evicted)],
-        ['Expired', number(stats.counts.expired)],
-        ['Pending write-back', stats.dirty > 0 && number(stats.dirty)],
-        [
-          'Local copies',
-          Object.entries(stats.lines)
-            .map(([state, copies]) => `${copies} ${state}`)
-            .join(', '),
-        ],
-        ...Object.entries(stats.gets).map(([result, times]) => [`Local reads: ${words(result)}`, number(times)]),
-      ]} /><//>
-    <${Settings} kind="cache" definition=${settings} />`,
+  view: ({of, settings, stats, past, page, values, clients}, {query}) => {
+    const unavailable = stats.unavailableGroups.join(', ');
+    const charts = [CHARTS.cacheReads, CHARTS.cacheWrites, CHARTS.cacheSize];
+    return html`
+      <p class="lead">${counted(stats.entries, 'entry', 'entries')}, ${bytes(stats.bytes)} of ${bytes(stats.maxBytes)}.
+        ${settings.eviction === 'none' && ' Entries are never evicted; a full cache refuses to grow.'}
+        ${unavailable && ` The counts exclude unavailable groups: ${unavailable}.`}</p>
+      <${Charts} of=${`${of}/history`} history=${past} charts=${charts} />
+      <${Entries} of=${of} settings=${settings} page=${page} query=${query} />
+      ${values && html`<${Values} of=${of} view=${values} query=${query} />`}
+      ${clients && html`<${Clients} clients=${clients} />`}
+      <${Statistics} of=${of} stats=${stats} />
+      <${Settings} kind="cache" definition=${settings} />`;
+  },
 };
 
 export const caches = [list, one, entryPage];

@@ -1,143 +1,106 @@
 // One cache entry: its value, and the copies that nodes and clients hold.
 
-import {accepted, call, path} from '../api.js';
-import {hasRole, notify, refresh} from '../state.js';
-import {Ago, Countdown, html, Link, Mark, Panel} from '../parts/basics.js';
-import {Action, filled} from '../parts/dialog.js';
-import {left, List, text} from '../parts/table.js';
-import {checkSyntax} from './bodies.js';
-import {changedMeanwhile, formatTime, onConflict} from './settings.js';
+import {Component} from '../vendor/preact.mjs';
+import {call, path} from '../api.js';
+import {hasRole, isCurrent, refresh} from '../state.js';
+import {Age, Ago, Countdown, html, Link, Mark, muted, Panel} from '../parts/basics.js';
+import {Action} from '../parts/dialog.js';
+import {deleteEntry, hasValue, isStale, writeEntry} from './entry-actions.js';
+import {Copies, Directory} from './entry-nodes.js';
+import {Explanation, StateDiagram} from './entry-protocol.js';
+import {Transitions, transitionsOf} from './entry-transitions.js';
+import {decodeText} from './entry-values.js';
 
-/** The states of a copy. */
-const COPIES = {
-  S: 'shared: serves local reads',
-  E: 'exclusive: the only copy',
-  M: 'modified: newer than the backing store',
-  I: 'none',
+/** The entries that a plain read does not return. @type {Record<string, string>} */
+const MISSING = {
+  nothing: 'There is no such entry',
+  absent: 'A negative entry records that there is no such entry',
+  due: 'The entry has expired',
+  kept: 'The entry has expired, and is retained only for readers that accept stale values',
 };
 
-/** The value that was read last, with its entry and its version. */
-let shown = {of: '', text: '', type: '', version: ''};
+/** @param {any} line @param {{backing: string}} settings */
+function summary(line, {backing}) {
+  if (line.state === 'nothing' && backing !== 'none') {
+    return 'There is no such entry outside Redis';
+  }
+  if (!hasValue(line)) {
+    return MISSING[line.state] ?? line.state;
+  }
+  const freshness = isStale(line)
+    ? html`, <${Mark} kind="warn">stale<//> for <${Age} of=${-line.freshMillis} />`
+    : line.freshMillis && html`, fresh for another <${Countdown} of=${line.freshMillis} />`;
+  return html`Version ${line.version}, written <${Ago} of=${line.ageMillis} />${freshness}`;
+}
 
-async function show(of) {
-  try {
-    shown = {of, ...(await call('GET', of, {raw: true}))};
-    refresh();
-  } catch (error) {
-    notify(String(error instanceof Error ? error.message : error));
+/** The value, from a click until its version is replaced. */
+class Value extends Component {
+  /** @type {{stored?: {version: string, contentType: string, base64?: string}, text?: string, problem: string}} */
+  state = {problem: ''};
+
+  load = async () => {
+    try {
+      const stored = await call('GET', `${this.props.of}/probe`);
+      this.setState({stored, text: decodeText(stored.base64 ?? ''), problem: ''});
+      refresh();
+    } catch (error) {
+      this.setState({problem: /** @type {Error} */ (error).message});
+    }
+  };
+
+  render() {
+    const {stored, text, problem} = this.state;
+    if (stored?.base64 === undefined || stored.version !== this.props.version) {
+      return html`<p><button disabled=${!isCurrent()} onClick=${this.load}>Load value</button>
+        <small> This reads from the home, and leaves all copies as they are.</small></p>
+        ${problem && html`<p role="alert"><${Mark} kind="bad">${problem}<//></p>`}`;
+    }
+    return html`${muted(stored.contentType + (text === undefined ? ', shown as base64' : ''))}
+      <pre class="value" tabindex="0">${text ?? stored.base64}</pre>`;
   }
 }
 
-/** Whether an entry in this state has a value for a plain read. @param {string} state */
-const hasValue = state => state === 'present';
-
-/** @param {string} content */
-const isBinary = content => content.includes('\ufffd') || content.includes('\0');
-
-/** The value, if this version of it was loaded. @param {string} cache @param {any} line */
-const loaded = (cache, line) =>
-  shown.of === path`/caches/${cache}/entries/${line.key}` && shown.version === line.version ? shown : undefined;
-
-/** The time to live that keeps an entry's expiry; for a stale entry, the one that it was written with. @param {any} line */
-const remainingTtl = ({freshMillis, ageMillis}) =>
-  typeof freshMillis === 'number'
-    ? Math.max(1, Math.ceil((freshMillis > 0 ? freshMillis : ageMillis + freshMillis) / 1000)) * 1000
-    : 0;
-
-/** Writes a new entry, or replaces exactly the version of `line`. @param {string} cache @param {any} [line] @returns {Question} */
-export function writeEntry(cache, line) {
-  const replaces = line && hasValue(line.state);
-  const old = replaces ? loaded(cache, line) : undefined;
-  /** @returns {Field} */
-  const period = (id, label, millis, hint = '') => ({
-    id,
-    label,
-    hint,
-    example: 'that of the cache',
-    value: replaces ? formatTime(millis) : '',
-    narrow: true,
-  });
-  return {
-    title: replaces ? 'Replace the entry' : `Write an entry to ${cache}`,
-    text: replaces && `This replaces version ${line.version}. Its tags and remaining lifetime are filled in.`,
-    fields: [
-      {id: 'key', label: 'Key', value: line?.key, fixed: Boolean(line), required: true},
-      {id: 'value', label: 'Value', lines: 6, value: old && !isBinary(old.text) ? old.text : '', required: true},
-      {id: 'contentType', label: 'Content type', value: old?.type ?? 'application/json', required: true},
-      period('ttl', 'Time to live', replaces && remainingTtl(line), '0s is unlimited.'),
-      period('staleWhileRevalidate', 'Stale while revalidate', line?.staleWhileRevalidateMillis),
-      period('staleIfError', 'Stale if error', line?.staleIfErrorMillis),
-      {id: 'tags', label: 'Tags', lines: 2, hint: 'One per line.', value: replaces ? line.tags?.join('\n') : ''},
-    ],
-    verb: replaces ? 'Replace' : 'Write',
-    next: values => ['caches', cache, line?.key ?? values.key],
-    run: async ({tags, ...values}) => {
-      checkSyntax(values.value, values.contentType);
-      const key = line?.key ?? values.key;
-      const item = {
-        ...filled(values),
-        key,
-        valueEncoding: 'text',
-        tags: tags
-          .split('\n')
-          .map(tag => tag.trim())
-          .filter(Boolean),
-        ...(replaces ? {ifMatch: line.version} : {ifNoneMatch: '*'}),
-      };
-      const {version} = await call('POST', path`/caches/${cache}/entries/batch-put`, {body: {items: [item]}})
-        .then(({items}) => accepted(items[0]))
-        .catch(replaces ? changedMeanwhile(key) : onConflict(`${key} already exists. Look it up to replace it.`));
-      return `${key} was written as version ${version}.`;
-    },
-  };
-}
-
-/** @param {string} cache @param {{key: string}} entry @returns {Question} */
-export const deleteEntry = (cache, {key}) => ({
-  title: 'Delete the entry',
-  text: `This deletes ${key} from ${cache} and invalidates all its copies.`,
-  verb: 'Delete entry',
-  danger: true,
-  run: async () => {
-    await call('DELETE', path`/caches/${cache}/entries/${key}`);
-    return `${key} was deleted.`;
-  },
-});
+/** @param {{cache: string, tags: string[]}} props */
+const Tags = ({cache, tags}) =>
+  tags.length > 0 &&
+  html`<p class="tags">Tags: ${tags.map(
+    tag => html`<span class="tag"><${Link} to=${['caches', cache]} query=${{tag}}>${tag}<//></span>`,
+  )}</p>`;
 
 /** @type {Page} */
 export const entryPage = {
   title: ({names}) => names[1],
-  load: ({names: [cache, key]}, read) => read(path`/caches/${cache}/entries/${key}/line`),
-  toolbar: (line, {names: [cache]}) =>
-    hasRole('writer', 'cache', cache) &&
-    html`
-    <${Action} action=${writeEntry(cache, line)} primary>${hasValue(line.state) ? 'Replace value' : 'Write entry'}<//>
-    ${line.state !== 'nothing' && html`<${Action} action=${deleteEntry(cache, line)} />`}`,
-  view: (line, {names: [cache, key]}) => {
+
+  pause: 700,
+
+  load: async ({names: [cache, key]}, read) => {
     const of = path`/caches/${cache}/entries/${key}`;
-    const pending = line.directory?.pendingAcknowledgements ?? [];
+    const [settings, line] = await Promise.all([read(path`/caches/${cache}`), read(`${of}/line`)]);
+    return {of, settings, line};
+  },
+
+  toolbar: ({settings, line}, {names: [cache]}) =>
+    hasRole('writer', 'cache', cache) &&
+    html`<${Action} action=${writeEntry(settings, line)} primary>${hasValue(line) ? 'Replace value' : 'Write entry'}<//>
+      ${!['nothing', 'due'].includes(line.state) && html`<${Action} action=${deleteEntry(cache, line)} />`}`,
+
+  view: ({of, settings, line}, {names: [cache]}) => {
+    const transitions = transitionsOf(line.nodes);
     return html`
-    <p class="lead">${['absent', 'nothing'].includes(line.state) ? 'There is no such entry' : html`Version ${line.version}, written <${Ago} of=${line.ageMillis} />${line.freshMillis < 0 ? ', stale' : line.freshMillis > 0 && html`, fresh for another <${Countdown} of=${line.freshMillis} />`},`} in <${Link} to=${['caches', cache]} />.
-      ${' '}Home node: ${line.home ?? 'none'}.${pending.length > 0 && html` <${Mark} kind="warn">Waiting for ${pending.join(', ')} to acknowledge an invalidation.<//>`}</p>
-    ${line.tags?.length > 0 && html`<p class="tags">Tags: ${line.tags.map(tag => html`<span class="tag">${tag}</span>`)}</p>`}
-    <${List} title="Copies" get=${`${of}/line`} rows=${line.nodes} id=${one => one.node} none="No node has a copy in memory. The first read creates one." columns=${[
-      text('Node', 'node'),
-      text(
-        'MESI state',
-        one => html`<${Mark} kind=${one.readable ? 'good' : 'off'}>${COPIES[one.state] ?? one.state}<//>`,
-      ),
-      text('Version', one => one.readable && one.version),
-      left('Lease left', one => one.readable && one.leaseMillis),
-      text('Clients with a copy', one => one.clients?.join(', ')),
-    ]} />
-    ${
-      hasValue(line.state) &&
-      html`<${Panel} title="Value" get=${of}>${
-        loaded(cache, line)
-          ? html`<small>${shown.type}</small><pre class="value" tabindex="0">${isBinary(shown.text) ? 'The value is not UTF-8 text. Download it with curl.' : shown.text}</pre>`
-          : html`<p><button onClick=${() => show(of)}>Load value</button>
-      <small> This creates a copy on this node.</small></p>`
-      }<//>`
-    }`;
+      <p class="lead">${summary(line, settings)}. Home node: ${line.home ?? 'none'}.</p>
+      <${Tags} cache=${cache} tags=${line.tags} />
+      <${Copies} of=${of} settings=${settings} line=${line} />
+      <div class="protocol">
+        <${Transitions} nodes=${line.nodes} transitions=${transitions} />
+        <div>
+          <${StateDiagram} nodes=${line.nodes} last=${transitions[0]} />
+          <${Directory} settings=${settings} line=${line} />
+        </div>
+      </div>
+      ${
+        hasValue(line) &&
+        html`<${Panel} title="Value" get=${of}><${Value} key=${of} of=${of} version=${line.version} /><//>`
+      }
+      <${Explanation} settings=${settings} />`;
   },
 };
