@@ -45,10 +45,6 @@ public final class Text {
 
     /** The Unicode code point of a character, such as {@code U+200B}. */
     public static String codeOf(int character) {
-        var code = new StringBuilder("U+");
-        for (int shift = character > 0xffff ? 20 : 12; shift >= 0; shift -= 4) {
-            code.append("0123456789ABCDEF".charAt(character >>> shift & 0xf));
-        }
-        return code.toString();
+        return "U+%04X".formatted(character);
     }
 }

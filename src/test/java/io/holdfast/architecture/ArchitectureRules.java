@@ -1,5 +1,6 @@
 package io.holdfast.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -17,6 +18,9 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.lang.ArchRule;
+import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +51,7 @@ final class ArchitectureRules {
                 .or(resideInAPackage("java.util"))
                 .or(resideInAPackage("java.util.function"))
                 .or(resideInAPackage("java.util.stream"))
+                .or(belongToAnyOf(ByteBuffer.class, Charset.class, StandardCharsets.class))
                 .or(resideInAPackage("org.jspecify.annotations"))
                 .or(pure)
                 .or(DescribedPredicate.describe("primitive types", JavaClass::isPrimitive))

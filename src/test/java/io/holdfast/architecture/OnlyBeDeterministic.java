@@ -33,6 +33,7 @@ final class OnlyBeDeterministic extends ArchCondition<JavaClass> {
     private static final Map<String, Set<String>> METHODS = Map.of(
             "java.lang.System", Set.of("currentTimeMillis", "nanoTime", "identityHashCode", "getProperty", "getenv"),
             "java.lang.Math", Set.of("random"),
+            "java.nio.charset.Charset", Set.of("defaultCharset"),
             "java.util.Map", Set.of("of", "ofEntries", "copyOf"),
             "java.util.Set", Set.of("of", "copyOf"),
             "java.util.Collection", Set.of("parallelStream"),

@@ -1,5 +1,7 @@
 package io.holdfast.cache.partition;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** A growing byte buffer for numbers and texts, in big-endian order. */
@@ -34,7 +36,7 @@ final class ByteWriter {
 
     /** The encoded text must not be longer than 65,535 bytes. */
     ByteWriter putText(String text) {
-        var octets = Utf8.encode(text);
+        var octets = text.getBytes(StandardCharsets.UTF_8);
         return put(octets.length >>> 8).put(octets.length).putAll(octets);
     }
 
@@ -49,40 +51,10 @@ final class ByteWriter {
         return Arrays.copyOf(bytes, size);
     }
 
-    /** Reads values in the order in which they were written. */
-    static final class Reading {
-
-        private final byte[] bytes;
-        private int at;
-
-        Reading(byte[] bytes) {
-            this.bytes = bytes;
-        }
-
-        int take() {
-            return bytes[at++] & 0xff;
-        }
-
-        long takeLong() {
-            long value = 0;
-            for (int i = 0; i < Long.BYTES; i++) {
-                value = value << 8 | take();
-            }
-            return value;
-        }
-
-        int takeInt() {
-            return take() << 24 | take() << 16 | take() << 8 | take();
-        }
-
-        String takeText() {
-            int length = take() << 8 | take();
-            at += length;
-            return Utf8.decode(bytes, at - length, length);
-        }
-
-        byte[] rest() {
-            return Arrays.copyOfRange(bytes, at, bytes.length);
-        }
+    /** Reads a text that {@link #putText} has written. */
+    static String getText(ByteBuffer in) {
+        var octets = new byte[Short.toUnsignedInt(in.getShort())];
+        in.get(octets);
+        return new String(octets, StandardCharsets.UTF_8);
     }
 }

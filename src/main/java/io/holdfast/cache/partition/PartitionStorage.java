@@ -4,7 +4,10 @@ import io.holdfast.cache.EntryContent;
 import io.holdfast.cache.Freshness;
 import io.holdfast.core.KeyValueStore;
 import io.holdfast.core.Payload;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
@@ -32,7 +35,11 @@ final class PartitionStorage {
     }
 
     private byte[] key(byte letter, String key) {
-        return new ByteWriter().putLong(id).put(letter).putAll(Utf8.encode(key)).take();
+        return new ByteWriter()
+                .putLong(id)
+                .put(letter)
+                .putAll(key.getBytes(StandardCharsets.UTF_8))
+                .take();
     }
 
     void putHead(EntryRow row) {
@@ -53,22 +60,22 @@ final class PartitionStorage {
     }
 
     private static EntryRow unpack(String key, byte[] head) {
-        var in = new ByteWriter.Reading(head);
+        var in = ByteBuffer.wrap(head);
         var row = new EntryRow(key);
-        row.kind = KINDS[in.take()];
-        int flags = in.take();
+        row.kind = KINDS[in.get()];
+        int flags = in.get();
         row.dirty = (flags & DIRTY) != 0;
         row.missing = (flags & MISSING) != 0;
-        row.version = in.takeLong();
-        row.changed = in.takeLong();
-        row.written = in.takeLong();
-        row.freshUntil = in.takeLong();
-        row.freshness = new Freshness(in.takeLong(), in.takeLong(), in.takeLong());
-        row.size = in.takeInt();
-        int tags = in.take();
+        row.version = in.getLong();
+        row.changed = in.getLong();
+        row.written = in.getLong();
+        row.freshUntil = in.getLong();
+        row.freshness = new Freshness(in.getLong(), in.getLong(), in.getLong());
+        row.size = in.getInt();
+        int tags = Byte.toUnsignedInt(in.get());
         var found = new ArrayList<String>(tags);
         for (int i = 0; i < tags; i++) {
-            found.add(in.takeText());
+            found.add(ByteWriter.getText(in));
         }
         row.tags = found;
         return row;
@@ -87,9 +94,10 @@ final class PartitionStorage {
         if (bytes == null) {
             throw new IllegalStateException("entry " + key + " has no content in the key-value store");
         }
-        var in = new ByteWriter.Reading(bytes);
-        boolean deflated = in.take() == DEFLATED;
-        return new EntryContent(in.takeText(), deflated, new Payload(in.rest()));
+        var in = ByteBuffer.wrap(bytes);
+        boolean deflated = in.get() == DEFLATED;
+        var type = ByteWriter.getText(in);
+        return new EntryContent(type, deflated, new Payload(Arrays.copyOfRange(bytes, in.position(), bytes.length)));
     }
 
     void removeContent(String key) {
@@ -106,7 +114,7 @@ final class PartitionStorage {
 
     long purge(int slot) {
         var bytes = keyValueStore.get(purgeKey(slot));
-        return bytes == null ? EntryRow.NO_VERSION : new ByteWriter.Reading(bytes).takeLong();
+        return bytes == null ? EntryRow.NO_VERSION : ByteBuffer.wrap(bytes).getLong();
     }
 
     private byte[] purgeKey(int slot) {
@@ -117,7 +125,7 @@ final class PartitionStorage {
         var from = new ByteWriter().putLong(id).put(HEAD).take();
         var to = new ByteWriter().putLong(id).put(HEAD + 1).take();
         keyValueStore.scan(from, to, (key, head) -> {
-            each.accept(unpack(Utf8.decode(key, from.length, key.length - from.length), head));
+            each.accept(unpack(new String(key, from.length, key.length - from.length, StandardCharsets.UTF_8), head));
             return true;
         });
     }

@@ -14,6 +14,7 @@ import io.holdfast.cache.partition.EntryRow.Kind;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Text;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -233,7 +234,11 @@ final class WriteCommands {
         if (((value ^ sum) & (command.by() ^ sum)) < 0) {
             return refuse(Reason.OVERFLOW, row);
         }
-        return count(command, row, new EntryContent(type, false, new Payload(Utf8.encode(Long.toString(sum)))), sum);
+        return count(
+                command,
+                row,
+                new EntryContent(type, false, new Payload(Long.toString(sum).getBytes(StandardCharsets.UTF_8))),
+                sum);
     }
 
     /** Whether the increment adds to the row, instead of starting a new entry at zero. */

@@ -22,6 +22,7 @@ import io.holdfast.core.InMemoryKeyValueStore;
 import io.holdfast.core.KeyValueStore;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Stamp;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -104,7 +105,7 @@ final class CacheFixture {
     }
 
     static EntryContent text(String text) {
-        return new EntryContent("text/plain", false, new Payload(Utf8.encode(text)));
+        return new EntryContent("text/plain", false, new Payload(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     static NewEntry newEntry(String text, Freshness freshness, String... tags) {

@@ -28,7 +28,6 @@ import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
 import io.holdfast.testing.Concurrent;
 import io.holdfast.wire.Codec;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -136,16 +135,10 @@ class CacheLimitsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "-", "+1", "1.0", " 1", "9223372036854775808", "-9223372036854775809", "1e3"})
+    @ValueSource(
+            strings = {"", "-", "+1", "-+1", "٣", "1.0", " 1", "9223372036854775808", "-9223372036854775809", "1e3"})
     void nonDecimalTextIsNotANumber(String text) {
         assertThat(DecimalText.read(CacheFixture.text(text))).isNull();
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"a", "ö", "€", "𝄞", "aö€𝄞z"})
-    void textIsEncodedAsStandardUtf8(String text) {
-        assertThat(Utf8.encode(text)).isEqualTo(text.getBytes(StandardCharsets.UTF_8));
-        assertThat(Utf8.decode(Utf8.encode(text), 0, Utf8.encode(text).length)).isEqualTo(text);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.holdfast.cache.EntryContent;
 import io.holdfast.cache.Freshness;
 import io.holdfast.core.Payload;
 import io.holdfast.testing.SeededRandom;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -185,7 +186,7 @@ sealed interface CacheMove {
 
     private static EntryContent content(SeededRandom seededRandom, boolean large) {
         var bytes = seededRandom.percent(40)
-                ? Utf8.encode(Integer.toString(seededRandom.below(20) - 10))
+                ? Integer.toString(seededRandom.below(20) - 10).getBytes(StandardCharsets.UTF_8)
                 : new byte[large ? 500_000 + seededRandom.below(500_000) : seededRandom.below(20)];
         return new EntryContent(
                 seededRandom.percent(80) ? "text/plain" : "image/png", seededRandom.percent(10), new Payload(bytes));

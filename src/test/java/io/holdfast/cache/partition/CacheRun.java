@@ -26,6 +26,7 @@ import io.holdfast.core.Event;
 import io.holdfast.core.InMemoryKeyValueStore;
 import io.holdfast.core.Stamp;
 import io.holdfast.testing.Rows;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -466,8 +467,8 @@ final class CacheRun {
             }
         });
         long bytes = expected.stream()
-                .mapToLong(entry ->
-                        Utf8.encode(entry.key()).length + entry.content().size())
+                .mapToLong(entry -> entry.key().getBytes(StandardCharsets.UTF_8).length
+                        + entry.content().size())
                 .sum();
         same(bytes > CacheLimits.VIEW_BYTES_MAX, view.tooLarge(), "too large");
         same(view.tooLarge() ? List.of() : expected, view.entries(), "view");

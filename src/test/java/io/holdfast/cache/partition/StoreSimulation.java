@@ -28,6 +28,7 @@ import io.holdfast.core.InMemoryKeyValueStore;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Stamp;
 import io.holdfast.testing.SeededRandom;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -203,7 +204,7 @@ final class StoreSimulation {
         } else {
             tagged.remove(key);
         }
-        var content = new EntryContent("text/plain", false, new Payload(Utf8.encode(value)));
+        var content = new EntryContent("text/plain", false, new Payload(value.getBytes(StandardCharsets.UTF_8)));
         var newEntry = new NewEntry(content, Freshness.NEVER_EXPIRES, isTagged ? List.of(TAG) : List.of());
         apply(new Write(key(key), newEntry, CacheCommand.ANY_VERSION, null));
     }
