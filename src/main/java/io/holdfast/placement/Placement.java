@@ -84,7 +84,16 @@ public record Placement(List<List<String>> nodes, List<String> leaders) {
 
     /** The score of a group on a node, a hash of both. */
     static long score(int group, String node) {
-        long seed = (long) Murmur3.hash(node, 1) << 32 | Integer.toUnsignedLong(Murmur3.hash(node, 2));
-        return Murmur3.mix(seed ^ Murmur3.mix(group + 1));
+        long seed = (long) HashSlots.hash(node, 1) << 32 | Integer.toUnsignedLong(HashSlots.hash(node, 2));
+        return mix(seed ^ mix(group + 1));
+    }
+
+    /** The 64-bit finalizer of MurmurHash3: a bijection in which every input bit affects the whole output. */
+    private static long mix(long value) {
+        long mixed = value ^ value >>> 33;
+        mixed *= 0xff51afd7ed558ccdL;
+        mixed ^= mixed >>> 33;
+        mixed *= 0xc4ceb9fe1a85ec53L;
+        return mixed ^ mixed >>> 33;
     }
 }

@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.codec.digest.MurmurHash3;
 
 /** The architecture rules, numbered as in docs/internals/architecture.md. */
 final class ArchitectureRules {
@@ -53,6 +54,7 @@ final class ArchitectureRules {
                 .or(resideInAPackage("java.util.stream"))
                 .or(belongToAnyOf(ByteBuffer.class, Charset.class, StandardCharsets.class))
                 .or(resideInAPackage("org.jspecify.annotations"))
+                .or(belongToAnyOf(MurmurHash3.class))
                 .or(pure)
                 .or(DescribedPredicate.describe("primitive types", JavaClass::isPrimitive))
                 .or(DescribedPredicate.describe(
