@@ -1,13 +1,13 @@
 package io.holdfast.store;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.function.Consumer;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,8 +80,8 @@ public final class GroupCopy {
         return snapshots.isEmpty() ? null : snapshots.getFirst().file();
     }
 
-    /** Visits the log's entries in order, as the consensus library has encoded them. */
-    public void readLog(Consumer<ByteBuffer> entries) throws IOException {
+    /** Visits the log's entries in order. */
+    public void readLog(Consumer<LogEntryProto> entries) throws IOException {
         for (var segment : Segment.list(directory.resolve("current"))) {
             var unused = SegmentScan.of(segment, entries);
         }

@@ -89,7 +89,7 @@ final class RaftMetadata {
         if (!Files.exists(configurationFile())) {
             return mayBeMissing ? null : "it is missing";
         }
-        var entry = ProtoFields.parse(ByteBuffer.wrap(Files.readAllBytes(configurationFile())));
-        return entry != null && entry.configuration() ? null : "it is corrupt";
+        var entry = SegmentScan.parse(ByteBuffer.wrap(Files.readAllBytes(configurationFile())));
+        return entry != null && entry.hasConfigurationEntry() ? null : "it is corrupt";
     }
 }

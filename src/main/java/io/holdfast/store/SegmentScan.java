@@ -8,6 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.StandardOpenOption;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,12 +38,21 @@ record SegmentScan(
         return of(segment, _ -> {});
     }
 
-    /** @param messages receives the message of each intact record, which is valid only during the call */
-    static SegmentScan of(Segment segment, Consumer<ByteBuffer> messages) throws IOException {
+    /** @param visitor receives the entry of each intact record */
+    static SegmentScan of(Segment segment, Consumer<LogEntryProto> visitor) throws IOException {
         try (var channel = FileChannel.open(segment.file(), StandardOpenOption.READ);
                 var arena = Arena.ofConfined()) {
             var mapped = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena);
-            return new Scanner(segment, mapped.asByteBuffer(), messages).scan();
+            return new Scanner(segment, mapped.asByteBuffer(), visitor).scan();
+        }
+    }
+
+    /** Parses a log entry; null if it is malformed. */
+    static @Nullable LogEntryProto parse(ByteBuffer message) {
+        try {
+            return LogEntryProto.parseFrom(message);
+        } catch (InvalidProtocolBufferException _) {
+            return null;
         }
     }
 
@@ -48,16 +60,16 @@ record SegmentScan(
 
         private final Segment segment;
         private final ByteBuffer in;
-        private final Consumer<ByteBuffer> messages;
+        private final Consumer<LogEntryProto> visitor;
         private long entries;
         private long lastTerm = -1;
         private int sound;
         private byte @Nullable [] configuration;
 
-        private Scanner(Segment segment, ByteBuffer in, Consumer<ByteBuffer> messages) {
+        private Scanner(Segment segment, ByteBuffer in, Consumer<LogEntryProto> visitor) {
             this.segment = segment;
             this.in = in;
-            this.messages = messages;
+            this.visitor = visitor;
         }
 
         private SegmentScan scan() {
@@ -108,7 +120,7 @@ record SegmentScan(
             if (in.get(in.position()) == 0) {
                 return "it has trailing data";
             }
-            long length = ProtoFields.varint(in);
+            long length = readLength();
             if (length <= 0 || length > in.remaining() - Integer.BYTES) {
                 return "a record is incomplete";
             }
@@ -119,26 +131,31 @@ record SegmentScan(
             if ((int) checksum.getValue() != in.getInt()) {
                 return "the checksum of a record does not match";
             }
-            var entry = ProtoFields.parse(message.duplicate());
-            var damage = accept(entry);
-            if (damage == null) {
-                messages.accept(message.duplicate());
-            }
-            if (damage == null && entry != null && entry.configuration()) {
-                configuration = new byte[message.remaining()];
-                message.get(0, configuration);
-            }
-            return damage;
-        }
-
-        private @Nullable String accept(@Nullable ProtoFields entry) {
-            if (entry == null || entry.index() != nextIndex() || entry.term() < lastTerm) {
+            var entry = parse(message.duplicate());
+            if (entry == null || entry.getIndex() != nextIndex() || entry.getTerm() < Math.max(lastTerm, 0)) {
                 return "a record does not contain the expected log entry";
             }
             entries++;
-            lastTerm = entry.term();
+            lastTerm = entry.getTerm();
             sound = in.position();
+            visitor.accept(entry);
+            if (entry.hasConfigurationEntry()) {
+                configuration = new byte[message.remaining()];
+                message.get(0, configuration);
+            }
             return null;
+        }
+
+        /** Reads the length of a message; -1 if it is malformed. */
+        private long readLength() {
+            var varint = CodedInputStream.newInstance(in.slice());
+            try {
+                long length = varint.readRawVarint64();
+                in.position(in.position() + varint.getTotalBytesRead());
+                return length;
+            } catch (IOException _) {
+                return -1;
+            }
         }
     }
 }

@@ -91,9 +91,14 @@ final class ArchitectureRules {
         return classes().should(new NotKnowOtherPrimitives(packages)).allowEmptyShould(true);
     }
 
-    /** Rule 4. */
+    /** Rule 4. The log's messages are exempt, because the store checks the files that contain them. */
     ArchRule onlyRaftKnowsRatis() {
-        return onlyKnownTo(packages.root() + ".raft..", "org.apache.ratis..");
+        return noClasses()
+                .that(resideOutsideOfPackages(packages.root() + ".raft.."))
+                .should()
+                .dependOnClassesThat(resideInAPackage("org.apache.ratis..")
+                        .and(resideOutsideOfPackages("org.apache.ratis.proto", "..com.google.protobuf")))
+                .allowEmptyShould(true);
     }
 
     /** Rule 4. */

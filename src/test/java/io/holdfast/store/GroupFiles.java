@@ -2,12 +2,15 @@ package io.holdfast.store;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.zip.CRC32C;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /** Writes a group's directory in the format of Ratis, so that a test controls its exact contents. */
 public final class GroupFiles {
@@ -60,40 +63,23 @@ public final class GroupFiles {
 
     /** A framed log entry. The length of its body depends on its index, so that records differ in length. */
     static byte[] record(long term, long index) {
-        var message = new ByteArrayOutputStream();
-        number(message, 1, term);
-        number(message, 2, index);
-        var body = new byte[(int) (10 + index % 200)];
-        Arrays.fill(body, (byte) 0x5a);
-        varint(message, 3 << 3 | 2);
-        varint(message, body.length);
-        message.writeBytes(body);
-
+        var body = ByteString.copyFromUtf8("Z".repeat((int) (8 + index % 200)));
+        var entry = LogEntryProto.newBuilder()
+                .setTerm(term)
+                .setIndex(index)
+                .setStateMachineLogEntry(StateMachineLogEntryProto.newBuilder().setLogData(body))
+                .build();
         var framed = new ByteArrayOutputStream();
-        varint(framed, message.size());
-        framed.writeBytes(message.toByteArray());
+        try {
+            entry.writeDelimitedTo(framed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         var crc = new CRC32C();
         crc.update(framed.toByteArray());
         framed.writeBytes(
                 ByteBuffer.allocate(Integer.BYTES).putInt((int) crc.getValue()).array());
         return framed.toByteArray();
-    }
-
-    /** Protobuf omits numbers that are 0. */
-    private static void number(ByteArrayOutputStream out, int field, long value) {
-        if (value != 0) {
-            varint(out, (long) field << 3);
-            varint(out, value);
-        }
-    }
-
-    private static void varint(ByteArrayOutputStream out, long value) {
-        long rest = value;
-        while (rest >= 0x80) {
-            out.write((int) ((rest & 0x7f) | 0x80));
-            rest >>>= 7;
-        }
-        out.write((int) rest);
     }
 
     /** Returns the offset of the record with this index in a segment that starts at {@code start}. */

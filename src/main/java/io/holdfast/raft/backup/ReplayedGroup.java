@@ -21,12 +21,10 @@ import io.holdfast.store.UnsafeStorageException;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,13 +87,7 @@ final class ReplayedGroup {
         }
     }
 
-    private void apply(ByteBuffer message) {
-        LogEntryProto logged;
-        try {
-            logged = LogEntryProto.parseFrom(message);
-        } catch (InvalidProtocolBufferException e) {
-            throw new UncheckedIOException("the log entry after index " + last.getIndex() + " cannot be read", e);
-        }
+    private void apply(LogEntryProto logged) {
         if (failed != null) {
             failed = new FailedEntry(failed.index(), failed.cause(), failed.laterEntries() + 1);
             return;
