@@ -2,12 +2,14 @@ package io.holdfast.web.routing;
 
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.core.FeatureBound;
+import io.holdfast.core.Text;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestMemory;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonPointer;
@@ -27,12 +29,6 @@ public final class JsonInput {
     public interface Document {}
 
     private static final byte[] EMPTY = "{}".getBytes(StandardCharsets.US_ASCII);
-
-    /** Byte order marks of UTF-16. */
-    private static final int BIG_ENDIAN = 0xfeff;
-
-    private static final int LITTLE_ENDIAN = 0xfffe;
-    private static final String BYTE_ORDER_MARK = "\ufeff";
 
     /** Well above the tokens of the largest batch, apart from its values. */
     private static final int TOKENS_MAX = 100_000;
@@ -149,12 +145,9 @@ public final class JsonInput {
 
     /** Decodes a text body: UTF-8, or UTF-16 with a byte order mark. */
     public static String text(byte[] body) {
-        int first = body.length < 2 ? 0 : (body[0] & 0xff) << 8 | (body[1] & 0xff);
-        var charset = first == BIG_ENDIAN || first == LITTLE_ENDIAN ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-        try {
-            var text = charset.newDecoder().decode(ByteBuffer.wrap(body)).toString();
-            return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
-        } catch (CharacterCodingException _) {
+        try (var reader = new UnicodeReader(new ByteArrayInputStream(body))) {
+            return reader.readAllAsString();
+        } catch (IOException _) {
             throw ProblemException.badRequest("the body is neither UTF-8 nor UTF-16; send or save it as UTF-8");
         }
     }
@@ -230,14 +223,6 @@ public final class JsonInput {
     }
 
     static boolean isWhole(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            if (Character.isSurrogate(text.charAt(i))) {
-                if (i + 1 == text.length() || !Character.isSurrogatePair(text.charAt(i), text.charAt(i + 1))) {
-                    return false;
-                }
-                i++;
-            }
-        }
-        return true;
+        return Text.bytesOf(text) >= 0;
     }
 }
