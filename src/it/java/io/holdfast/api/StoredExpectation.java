@@ -10,15 +10,13 @@ import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * A row of the file {@code expected.tsv} in an archive of data: a request, and what its response must show of the data.
@@ -85,7 +83,7 @@ record StoredExpectation(
         var operand = condition.substring(condition.indexOf(':') + 1);
         return switch (condition.substring(0, condition.indexOf(':') + 1)) {
             case "header:" -> lines(headers).contains(operand.toLowerCase(Locale.ROOT));
-            case "sha256:" -> sha256(content).equals(operand);
+            case "sha256:" -> DigestUtils.sha256Hex(content).equals(operand);
             case "greater:" ->
                 TOKEN.matcher(text)
                         .results()
@@ -99,13 +97,5 @@ record StoredExpectation(
                 .map(header -> header.getKey() + ": " + String.join(", ", header.getValue()))
                 .collect(joining("\n"))
                 .toLowerCase(Locale.ROOT);
-    }
-
-    private static String sha256(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.util.HexFormat;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 
 /** Reads an archive and verifies all of it, in constant memory. */
@@ -65,7 +65,7 @@ public final class ArchiveReader {
             if (header.name().equals(ArchiveWriter.CHECKSUMS)) {
                 return end(header);
             }
-            var digest = ArchiveWriter.sha256();
+            var digest = DigestUtils.getSha256Digest();
             if (description == null) {
                 description = description(header, digest);
             } else {
@@ -125,9 +125,7 @@ public final class ArchiveReader {
         if (!isZero(end) || in.read() >= 0) {
             throw new DamagedArchiveException("it has trailing data");
         }
-        var digest = ArchiveWriter.sha256();
-        digest.update(written);
-        return new Archive(description, HexFormat.of().formatHex(digest.digest()));
+        return new Archive(description, DigestUtils.sha256Hex(written));
     }
 
     /** Names the first file with a checksum mismatch. */

@@ -7,10 +7,10 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Map;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * Writes an archive file by file, in constant memory. The last file has the SHA-256 checksums of all others, and two
@@ -48,7 +48,7 @@ public final class ArchiveWriter {
     public void add(String name, long bytes, InputStream content) throws IOException {
         var header = new TarHeader(name, bytes, seconds);
         out.write(header.encode());
-        var digest = sha256();
+        var digest = DigestUtils.getSha256Digest();
         var buffer = new byte[BUFFER_BYTES];
         for (long left = bytes; left > 0; ) {
             int read = content.read(buffer, 0, (int) Math.min(left, buffer.length));
@@ -72,13 +72,5 @@ public final class ArchiveWriter {
 
     static String checksumLine(MessageDigest digest, String name) {
         return HexFormat.of().formatHex(digest.digest()) + "  " + name + "\n";
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
     }
 }

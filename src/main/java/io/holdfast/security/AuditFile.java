@@ -4,7 +4,6 @@ import io.holdfast.core.Limit;
 import io.holdfast.core.UsageReport;
 import io.holdfast.core.UsageSource;
 import io.holdfast.files.PrivateFiles;
-import io.holdfast.web.Sha256;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,10 +14,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -223,7 +222,7 @@ final class AuditFile implements AutoCloseable, UsageSource {
 
     /** The hash of a line including its line break, as {@code sha256sum} prints it. */
     static String hash(String line) {
-        return HexFormat.of().formatHex(Sha256.of(line));
+        return DigestUtils.sha256Hex(line);
     }
 
     @Override

@@ -6,14 +6,13 @@ import io.holdfast.web.Caller;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
-import io.holdfast.web.Sha256;
 import io.holdfast.web.TokenAuthenticator;
 import java.text.ParseException;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,8 +55,7 @@ final class JwtAuthenticator implements TokenAuthenticator {
             return null;
         }
         // Only tokens with the same header need the same key. Another key may be cached, or may not exist at all.
-        var kind =
-                issuer.principalPrefix() + HexFormat.of().formatHex(Sha256.of(token.substring(0, token.indexOf('.'))));
+        var kind = issuer.principalPrefix() + DigestUtils.sha256Hex(token.substring(0, token.indexOf('.')));
         try {
             var caller = issuer.caller(token, address);
             outcomes.served(kind);

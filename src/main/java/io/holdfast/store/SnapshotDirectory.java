@@ -5,14 +5,12 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +27,6 @@ final class SnapshotDirectory {
     private static final Pattern NAME = Pattern.compile("snapshot\\.(\\d{1,18})_(\\d{1,18})");
     private static final String MD5 = ".md5";
     private static final String SET_ASIDE = ".corrupt";
-    private static final int BUFFER_BYTES = 1 << 16;
 
     /**
      * One snapshot with the result of its check.
@@ -100,14 +97,7 @@ final class SnapshotDirectory {
 
     private static String md5(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            var md5 = MessageDigest.getInstance("MD5");
-            var buffer = new byte[BUFFER_BYTES];
-            for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                md5.update(buffer, 0, read);
-            }
-            return HexFormat.of().formatHex(md5.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has MD5", e);
+            return DigestUtils.md5Hex(in);
         }
     }
 

@@ -2,8 +2,8 @@ package io.holdfast.store;
 
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * A 64-bit hash of the replicated state, by which replicas are compared. Index and term are left out, because they
@@ -16,14 +16,9 @@ final class StateDigest {
     /** A node of feature level 1 hashes that level, and its digests are compared with those of later versions. */
     private static final int FIRST_LEVEL = 1;
 
-    private final MessageDigest digest;
+    private final MessageDigest digest = DigestUtils.getSha256Digest();
 
     StateDigest(SnapshotHeader header) {
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
         digest.update(ByteBuffer.allocate(Long.BYTES + Integer.BYTES + Long.BYTES)
                 .putLong(header.sequence())
                 .putInt(FIRST_LEVEL)

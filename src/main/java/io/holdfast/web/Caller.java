@@ -3,7 +3,7 @@ package io.holdfast.web;
 import io.holdfast.core.Access;
 import io.holdfast.core.AccessRole;
 import jakarta.servlet.http.HttpServletRequest;
-import java.util.HexFormat;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
@@ -63,7 +63,7 @@ public record Caller(String principal, String keyId, Access access, String addre
         }
         var permissions = access.roleName()
                 + access.ruleTexts().stream().map(Caller::noted).sorted().toList();
-        return HexFormat.of().formatHex(Sha256.of(permissions));
+        return DigestUtils.sha256Hex(permissions);
     }
 
     public Caller at(String from) {

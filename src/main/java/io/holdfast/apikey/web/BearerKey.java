@@ -2,9 +2,9 @@ package io.holdfast.apikey.web;
 
 import io.holdfast.apikey.ApiKeyHash;
 import io.holdfast.apikey.ApiKeyId;
-import io.holdfast.web.Sha256;
 import java.nio.ByteBuffer;
 import java.util.Base64;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 
 /** An API key as a client sends it in a bearer token: {@code hf_}, the key's id, and a secret of 256 random bits. */
@@ -34,7 +34,7 @@ record BearerKey(ApiKeyId key, String secret) {
     }
 
     ApiKeyHash hash() {
-        var longs = ByteBuffer.wrap(Sha256.of(secret));
+        var longs = ByteBuffer.wrap(DigestUtils.sha256(secret));
         return new ApiKeyHash(longs.getLong(), longs.getLong(), longs.getLong(), longs.getLong());
     }
 

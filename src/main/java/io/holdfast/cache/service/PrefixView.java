@@ -1,12 +1,12 @@
 package io.holdfast.cache.service;
 
 import io.holdfast.cache.CacheQueryResult.PrefixEntry;
-import io.holdfast.web.Sha256;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** The entries of a prefix as one read found them. All requests that shared the read get the same instance. */
 public final class PrefixView {
@@ -30,7 +30,7 @@ public final class PrefixView {
         var text = new StringBuilder().append(birth);
         entries.forEach(
                 entry -> text.append(" " + entry.version() + " " + entry.key().length() + " " + entry.key()));
-        return HexFormat.of().formatHex(Sha256.of(text.toString()), 0, STATE_LENGTH / 2);
+        return HexFormat.of().formatHex(DigestUtils.sha256(text.toString()), 0, STATE_LENGTH / 2);
     }
 
     /** A digest of the cache's birth, the keys and their versions, which is the same on every node. */

@@ -4,11 +4,11 @@ import io.holdfast.queue.NewMessage;
 import io.holdfast.queue.Subject;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
-import io.holdfast.web.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 
 /** A message to send, parsed from a request and not checked against the limits yet. */
@@ -86,7 +86,7 @@ public record OutgoingMessage(
      * another one with the same deduplication id.
      */
     private long fingerprint(byte[] payload) {
-        var digest = Sha256.begin();
+        var digest = DigestUtils.getSha256Digest();
         digest.update((group == null ? "-" : "+" + group + '\n').getBytes(StandardCharsets.UTF_8));
         return ByteBuffer.wrap(digest.digest(payload)).getLong();
     }

@@ -5,13 +5,11 @@ import io.holdfast.core.Primitive;
 import io.holdfast.raft.peer.PeerRequest.HeldSection;
 import io.holdfast.raft.peer.PeerResponse.SectionChunk;
 import java.io.ByteArrayOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,14 +22,12 @@ record MetadataSection(int primitive, int version, String digest, Payload conten
     static final int CHUNK_BYTES = 2 << 20;
 
     static MetadataSection of(Primitive<?, ?> primitive, byte[] bytes) {
-        try {
-            var digest = HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-            return new MetadataSection(
-                    primitive.number(), primitive.snapshotVersion(), digest, new Payload(bytes), true);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK supports SHA-256", e);
-        }
+        return new MetadataSection(
+                primitive.number(),
+                primitive.snapshotVersion(),
+                DigestUtils.sha256Hex(bytes),
+                new Payload(bytes),
+                true);
     }
 
     /** Returns the section that the chunk begins or continues. */

@@ -5,7 +5,6 @@ import io.holdfast.core.Guard;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.web.Api;
 import io.holdfast.web.PathPrefix;
-import io.holdfast.web.Sha256;
 import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.http.HttpServletRequest;
@@ -17,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Supplier;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -148,7 +148,7 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
 
     /** A hash of the request with the given content in place of its body. */
     long fingerprint(String more, byte[] content) {
-        var digest = Sha256.begin();
+        var digest = DigestUtils.getSha256Digest();
         digest.update(getMethod().getBytes(StandardCharsets.ISO_8859_1));
         digest.update((byte) '\n');
         digest.update(target().getBytes(StandardCharsets.ISO_8859_1));

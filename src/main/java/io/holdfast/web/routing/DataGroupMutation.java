@@ -10,7 +10,6 @@ import io.holdfast.web.Api;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RandomIds;
 import io.holdfast.web.RequestMemory;
-import io.holdfast.web.Sha256;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.InstantSource;
@@ -20,6 +19,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -200,6 +200,6 @@ public final class DataGroupMutation extends Mutation {
 
     /** The SHA-256 hash of a text, as Base64. */
     public static String digest(String text) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(Sha256.of(text));
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(DigestUtils.sha256(text));
     }
 }

@@ -4,7 +4,6 @@ import io.holdfast.core.Access;
 import io.holdfast.core.AccessRole;
 import io.holdfast.core.AccessRule;
 import io.holdfast.web.Caller;
-import io.holdfast.web.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -14,6 +13,7 @@ import java.util.Base64;
 import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,7 +110,7 @@ public final class ForwardSignature {
     }
 
     private static String digest(byte[] body) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(Sha256.of(body));
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(DigestUtils.sha256(body));
     }
 
     private static String encode(String text) {

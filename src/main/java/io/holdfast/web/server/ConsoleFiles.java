@@ -1,10 +1,9 @@
 package io.holdfast.web.server;
 
-import io.holdfast.web.Sha256;
 import java.io.IOException;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ClassPathResource;
 
@@ -43,6 +42,6 @@ final class ConsoleFiles {
             return null;
         }
         byte[] content = resource.getContentAsByteArray();
-        return new ConsoleFile(type, '"' + HexFormat.of().formatHex(Sha256.of(content)) + '"', content);
+        return new ConsoleFile(type, '"' + DigestUtils.sha256Hex(content) + '"', content);
     }
 }
