@@ -181,27 +181,19 @@ def test_missing_client_certificate_is_named(secure: StubNode, pem: Path) -> Non
 
 
 @pytest.mark.parametrize(
-    ("codings", "content"),
-    [
-        (["gzip"], gzip.compress(b"value")),
-        (["deflate"], zlib.compress(b"value")),
-        (["deflate"], zlib.compress(b"value", wbits=-15)),
-        (["deflate", "GZIP"], gzip.compress(zlib.compress(b"value"))),
-        (["identity"], b"value"),
-        (["utf-8"], b"value"),
-    ],
-    ids=["gzip", "deflate", "raw-deflate", "two", "identity", "unknown"],
+    ("coding", "content"),
+    [("gzip", gzip.compress(b"value")), ("X-GZIP", gzip.compress(b"value")), ("identity", b"value")],
+    ids=["gzip", "x-gzip", "identity"],
 )
-def test_compressed_response_is_decoded(stub: StubNode, codings: list[str], content: bytes) -> None:
-    stub.respond = lambda _: Reply(content, [("Content-Encoding", coding) for coding in codings])
-    assert read(stub.url).data == b"value"
-
-
-@pytest.mark.parametrize(("coding", "library"), [("br", "brotli"), ("zstd", "zstandard")])
-def test_optional_library_decodes_a_response(stub: StubNode, coding: str, library: str) -> None:
-    content = pytest.importorskip(library).compress(b"value")
+def test_compressed_response_is_decoded(stub: StubNode, coding: str, content: bytes) -> None:
     stub.respond = lambda _: Reply(content, [("Content-Encoding", coding)])
     assert read(stub.url).data == b"value"
+
+
+def test_other_encoding_is_named_with_the_remedy(stub: StubNode) -> None:
+    stub.respond = lambda _: Reply(zlib.compress(b"value"), [("Content-Encoding", "deflate")])
+    with pytest.raises(UnavailableError, match=r"Content-Encoding deflate .* honor Accept-Encoding"):
+        read(stub.url, request_timeout=1)
 
 
 @pytest.mark.parametrize("coding", ["gzip", "deflate", "br", "zstd"])

@@ -4,7 +4,7 @@ import * as http from "node:http";
 import * as https from "node:https";
 import type { LookupFunction, Socket } from "node:net";
 import * as tls from "node:tls";
-import { decompress } from "./compression.js";
+import { gunzipSync } from "node:zlib";
 import type { Config } from "./config.js";
 import { Content } from "./content.js";
 import { now, onAbort } from "./waiting.js";
@@ -168,6 +168,17 @@ function isSecure(url: string): boolean {
 
 function responseOf(status: number, header: HttpResponse["header"], data: Uint8Array): HttpResponse {
   return { status, header, content: new Content(data, header("Content-Type") ?? "") };
+}
+
+/** Some proxies compress responses although the request does not allow it. */
+function decompress(data: Buffer, encoding = ""): Buffer {
+  if (!data.length || ["", "identity"].includes(encoding.toLowerCase())) return data;
+  try {
+    return gunzipSync(data);
+  } catch (error) {
+    const remedy = "make the proxy honor Accept-Encoding";
+    throw new Error(`cannot decode the Content-Encoding ${encoding} as gzip (${error}); ${remedy}`);
+  }
 }
 
 /** The result has its own `buffer`, which applications may view as another typed array. */

@@ -164,19 +164,20 @@ test("a compressed response is decoded", async () => {
   const cases: [string, string | Buffer][] = [
     ["gzip", zlib.gzipSync("value")],
     ["x-gzip", zlib.gzipSync("value")],
-    ["deflate", zlib.deflateSync("value")],
-    ["deflate", zlib.deflateRawSync("value")],
-    ["br", zlib.brotliCompressSync("value")],
-    ["zstd", zlib.zstdCompressSync("value")],
-    ["deflate, GZIP", zlib.gzipSync(zlib.deflateSync("value"))],
     ["identity", "value"],
-    ["utf-8", "value"],
   ];
   for (const [coding, content] of cases) {
     node.respond = () => new Reply(content, { "Content-Encoding": coding });
     const entry = await node.client.cache("c").get("k");
     assert.deepEqual([entry?.text(), entry?.data.buffer.byteLength], ["value", 5], coding);
   }
+});
+
+test("another encoding is named with the remedy", async () => {
+  await using node = await StubNode.start();
+  node.respond = () => new Reply(zlib.brotliCompressSync("value"), { "Content-Encoding": "br" });
+  await using client = new Holdfast({ url: node.url, requestTimeout: "1s" });
+  await assert.rejects(client.cache("c").get("k"), /Content-Encoding br .* honor Accept-Encoding/);
 });
 
 test("a response that cannot be decoded is retried", async () => {

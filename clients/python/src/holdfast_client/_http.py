@@ -1,15 +1,15 @@
 """Exchanges HTTP/1.1 requests and responses on one connection."""
 
 import asyncio
+import gzip
 import json
+import zlib
 from collections.abc import Iterable
 from dataclasses import dataclass
 from time import monotonic
 from typing import Any, NamedTuple, cast
 
 import h11
-
-from ._compression import decompress
 
 _OVERSIZE_BYTES = 3 * 512 * 1024
 """More than the largest valid request of this client, a message of 1 MiB in base64."""
@@ -106,7 +106,19 @@ class Codec:
             self.reusable = True
         content, self._chunks = b"".join(self._chunks), []
         status, headers = self._response.status, self._response.headers
-        return Response(status, headers, decompress(content, headers.get("content-encoding", "")))
+        return Response(status, headers, _decompress(content, headers.get("content-encoding", "")))
+
+
+def _decompress(content: bytes, encoding: str) -> bytes:
+    """Some proxies compress responses although the request does not allow it."""
+    if not content or encoding.lower() in ("", "identity"):
+        return content
+    try:
+        return gzip.decompress(content)
+    except (OSError, EOFError, zlib.error) as error:
+        raise ConnectionError(
+            f"cannot decode the Content-Encoding {encoding} as gzip ({error}); make the proxy honor Accept-Encoding"
+        ) from None
 
 
 class Connection(asyncio.Protocol):
