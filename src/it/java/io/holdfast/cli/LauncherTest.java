@@ -140,6 +140,32 @@ class LauncherTest {
     }
 
     @Test
+    void withoutJavaHomeTheJdkOnThePathIsUsed() throws IOException {
+        var wrapper = Files.writeString(home.resolve("mvnw"), "echo \"built with $JAVA_HOME\"; exit 1");
+        assertThat(wrapper.toFile().setExecutable(true)).isTrue();
+
+        var up = launcher.shell(TIMEOUT, "PATH=$JAVA_HOME/bin:$PATH; unset JAVA_HOME; ./holdfast up");
+
+        assertThat(up.output()).contains("built with " + System.getProperty("java.home"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"21, Java 21", "25, no compiler", "'', no Java"})
+    void unsuitableJavaHomeIsReported(String version, String found) throws IOException {
+        Files.writeString(home.resolve("mvnw"), "");
+        var javaHome = Files.createDirectories(home.resolve("java/bin")).getParent();
+        Files.writeString(javaHome.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
+        assertThat(Files.writeString(javaHome.resolve("bin/java"), "").toFile().setExecutable(true))
+                .isTrue();
+        launcher.set("JAVA_HOME", javaHome.toString());
+
+        var up = launcher.run(TIMEOUT, "up");
+
+        assertThat(up.exitCode()).isEqualTo(1);
+        assertThat(up.output()).contains("needs a JDK 25, but JAVA_HOME has " + found + " (" + javaHome + ")");
+    }
+
+    @Test
     void portInUseIsReported() throws IOException {
         try (var socket = new ServerSocket(launcher.httpPort(2), 1, InetAddress.getLoopbackAddress())) {
             var up = launcher.run(TIMEOUT, "up");
