@@ -1,5 +1,6 @@
 package io.holdfast.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -17,9 +18,13 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.lang.ArchRule;
+import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.codec.digest.MurmurHash3;
 
 /** The architecture rules, numbered as in docs/internals/architecture.md. */
 final class ArchitectureRules {
@@ -47,7 +52,9 @@ final class ArchitectureRules {
                 .or(resideInAPackage("java.util"))
                 .or(resideInAPackage("java.util.function"))
                 .or(resideInAPackage("java.util.stream"))
+                .or(belongToAnyOf(ByteBuffer.class, Charset.class, StandardCharsets.class))
                 .or(resideInAPackage("org.jspecify.annotations"))
+                .or(belongToAnyOf(MurmurHash3.class))
                 .or(pure)
                 .or(DescribedPredicate.describe("primitive types", JavaClass::isPrimitive))
                 .or(DescribedPredicate.describe(
@@ -84,9 +91,14 @@ final class ArchitectureRules {
         return classes().should(new NotKnowOtherPrimitives(packages)).allowEmptyShould(true);
     }
 
-    /** Rule 4. */
+    /** Rule 4. The log's messages are exempt, because the store checks the files that contain them. */
     ArchRule onlyRaftKnowsRatis() {
-        return onlyKnownTo(packages.root() + ".raft..", "org.apache.ratis..");
+        return noClasses()
+                .that(resideOutsideOfPackages(packages.root() + ".raft.."))
+                .should()
+                .dependOnClassesThat(resideInAPackage("org.apache.ratis..")
+                        .and(resideOutsideOfPackages("org.apache.ratis.proto", "..com.google.protobuf")))
+                .allowEmptyShould(true);
     }
 
     /** Rule 4. */
