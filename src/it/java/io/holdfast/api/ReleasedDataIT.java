@@ -119,6 +119,38 @@ class ReleasedDataIT {
         assertMet(expectations, NODES);
     }
 
+    @Test
+    void olderDataIsServedOnceAMemberThatStaysDownIsRemoved() throws Exception {
+        var expectations = unpack(stoppedArchive(ReleasedVersion.commits().getFirst()));
+        launch(2, NODES, clockOfTheArchive());
+        Eventually.until(
+                TIMEOUT,
+                "n1 to name the missing member",
+                () -> call("GET", "/api/v1/queues"),
+                response -> response.contains("upgrade-unfinished") && response.contains("waits for n3 "));
+        assertThat(call("GET", "/readyz")).startsWith("503");
+
+        Eventually.until(
+                TIMEOUT,
+                "the removal to be accepted",
+                () -> call("DELETE", "/api/v1/cluster/nodes/n3?force=true"),
+                response -> response.startsWith("20"));
+
+        IntStream.rangeClosed(1, 2).forEach(this::awaitReady);
+        assertMet(expectations, 2);
+    }
+
+    /** Returns the status and the body of the response of n1, or the failure. */
+    private String call(String method, String path) {
+        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + (HTTP_BASE + 1) + path))
+                .method(method, HttpRequest.BodyPublishers.noBody())
+                .build();
+        return http.sendAsync(request, BodyHandlers.ofString())
+                .thenApply(response -> response.statusCode() + " " + response.body())
+                .exceptionally(Throwable::toString)
+                .join();
+    }
+
     @ParameterizedTest
     @MethodSource("backups")
     void backupIsRestoredWithAllItsContents(Path backup) throws Exception {
@@ -188,7 +220,13 @@ class ReleasedDataIT {
 
     /** Starts a cluster of this many nodes, and waits until they are ready. */
     private void start(int count, InstantSource clock, String... options) {
-        var members = IntStream.rangeClosed(1, count)
+        launch(count, count, clock, options);
+        IntStream.rangeClosed(1, count).forEach(this::awaitReady);
+    }
+
+    /** Starts the first {@code count} of the members. */
+    private void launch(int count, int memberCount, InstantSource clock, String... options) {
+        var members = IntStream.rangeClosed(1, memberCount)
                 .mapToObj(node ->
                         "n%d/127.0.0.1:%d/http://127.0.0.1:%d".formatted(node, PEER_BASE + node, HTTP_BASE + node))
                 .collect(joining(","));
@@ -206,7 +244,6 @@ class ReleasedDataIT {
                     clock,
                     line -> log.add(name + " " + line)));
         }
-        IntStream.rangeClosed(1, count).forEach(this::awaitReady);
     }
 
     private void awaitReady(int node) {

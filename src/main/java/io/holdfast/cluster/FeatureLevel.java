@@ -1,6 +1,7 @@
 package io.holdfast.cluster;
 
 import io.holdfast.core.FeatureBound;
+import java.util.List;
 
 /** Reports which records every node of the cluster can read, see {@link FeatureBound}. */
 public interface FeatureLevel {
@@ -13,8 +14,13 @@ public interface FeatureLevel {
         return false;
     }
 
-    /** Whether commands may use the rules of {@link FeatureBound#REVISED_RULES}. */
-    default boolean hasRevisedRules() {
-        return agreed() >= FeatureBound.REVISED_RULES;
+    /** Whether the cluster may have a member below {@link FeatureBound#RELEASED}, and so serves no requests. */
+    default boolean isBelowRelease() {
+        return agreed() < FeatureBound.RELEASED;
+    }
+
+    /** The other members that have not confirmed {@link FeatureBound#RELEASED} to this node. */
+    default List<String> unconfirmedNodes() {
+        return List.of();
     }
 }

@@ -4,7 +4,8 @@ package io.holdfast.core;
  * A record with values that earlier versions cannot read: a node of such a version would halt at a log entry that
  * contains one. Such entries wait until every node of the cluster can read them.
  *
- * <p>The levels up to 10 are released, so their rules must not change. A new rule needs a higher level.
+ * <p>The levels up to {@link #RELEASED} must not change, because stored logs are replayed under their rules. A new
+ * rule needs a higher level.
  */
 public interface FeatureBound {
 
@@ -53,7 +54,7 @@ public interface FeatureBound {
     /** The level from which a shard tracks all messages of its schedules, and reports full message groups. */
     int SCHEDULE_RUNS = 8;
 
-    /** The level whose greetings identify their process and report links. Peers below it are refused. */
+    /** The level whose greetings identify their process and report links. */
     int LINK_REPORTS = 8;
 
     /** The level whose nodes probe each other, and report the results in their greetings. */
@@ -61,6 +62,12 @@ public interface FeatureBound {
 
     /** The level whose nodes report which kinds of requests they serve. */
     int REQUEST_REPORTS = 10;
+
+    /**
+     * The level of the latest release, which requests, queries and peer messages take for granted. A running peer below
+     * it is refused, and a cluster serves no requests until all its members have confirmed it.
+     */
+    int RELEASED = REQUEST_REPORTS;
 
     /** The level from which the leases of its holds prolong an implicit session. */
     int SAFE_DEFAULTS = 11;

@@ -14,13 +14,7 @@ public sealed interface QueueQuery<A extends QueueQueryResult> extends RemoteQue
     record OfShard(Shard shard) implements QueueQuery<QueueQueryResult.ShardView> {}
 
     /** The consumers of the oldest {@link QueueLimits#SCAN_MAX} deliveries that are not settled. */
-    record Holders(Shard shard) implements QueueQuery<QueueQueryResult.HolderCounts>, FeatureBound {
-
-        @Override
-        public int featureLevel() {
-            return ISOLATION;
-        }
-    }
+    record Holders(Shard shard) implements QueueQuery<QueueQueryResult.HolderCounts> {}
 
     /** One message, with its payload. */
     record OfMessage(Shard shard, long message) implements QueueQuery<QueueQueryResult.Messages> {}
@@ -63,9 +57,9 @@ public sealed interface QueueQuery<A extends QueueQueryResult> extends RemoteQue
             PAUSED,
             /** The groups with the most ready messages among those that one query scans. */
             LARGEST,
-            /** The groups that have reached their limit, by name. Requires {@link FeatureBound#SCHEDULE_RUNS}. */
+            /** The groups that have reached their limit, by name. */
             FULL,
-            /** The group that has most of a large backlog. Only for local reads: nodes of level 8 cannot decode it. */
+            /** The group that has most of a large backlog. */
             DOMINANT
         }
 
@@ -79,7 +73,7 @@ public sealed interface QueueQuery<A extends QueueQueryResult> extends RemoteQue
     }
 
     /**
-     * The longest wait in the blocked groups of one page of groups. Nodes below feature level 5 cannot decode it.
+     * The longest wait in the blocked groups of one page of groups.
      */
     record OldestBlocked(Shard shard, String after) implements QueueQuery<QueueQueryResult.BlockedAge> {}
 

@@ -22,7 +22,7 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
      * @param pauseEndsMillis time until the pause ends; 0 if the queue is paused indefinitely or not paused
      * @param redrive the running redrive; null if there is none
      * @param lastRedrive the redrive that ended last; null if none has
-     * @param flow null until the shard follows the rules of {@link FeatureBound#RECLAMATION}
+     * @param flow null if the shard does not exist, or from a node of the latest release before it has upgraded the shard
      * @param full whether a limit of messages or bytes is reached, or the latest message still does not fit
      */
     record ShardView(

@@ -3,12 +3,11 @@ package io.holdfast.raft;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.EventFeed;
 import io.holdfast.cluster.EventFeed.EventId;
-import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.MembershipState;
 import io.holdfast.cluster.NodeStatus;
 import io.holdfast.cluster.PeerState;
 import io.holdfast.cluster.RaftGroupView;
-import io.holdfast.core.FeatureBound;
+import io.holdfast.core.FeatureMissingException;
 import io.holdfast.core.Request;
 import io.holdfast.nodes.NodeCommand.Observation;
 import io.holdfast.nodes.NodeCommand.Report;
@@ -29,7 +28,6 @@ final class ClusterEventReporter {
     static final int FAILED_TICKS = 5;
 
     private final CoordinationGroup coordination;
-    private final FeatureLevel level;
 
     /** The last published leader of each group, or else the first that this node has seen. */
     private final Map<String, Report> leaders = new HashMap<>();
@@ -39,14 +37,13 @@ final class ClusterEventReporter {
     private EventId position = EventId.START;
     private boolean knowsAllGroups;
 
-    ClusterEventReporter(CoordinationGroup coordination, FeatureLevel level) {
+    ClusterEventReporter(CoordinationGroup coordination) {
         this.coordination = coordination;
-        this.level = level;
     }
 
     void tick() {
         // Checked first: a leader's feed has all reports of its predecessors.
-        boolean publishes = coordination.leads() && level.agreed() >= FeatureBound.TOPOLOGY;
+        boolean publishes = coordination.leads();
         if (!publishes) {
             failedTicks.clear();
         }
@@ -110,7 +107,11 @@ final class ClusterEventReporter {
     }
 
     private void publish(Report report) {
-        var unused = coordination.submit(Request.unkeyed(report));
-        published(report);
+        try {
+            var unused = coordination.submit(Request.unkeyed(report));
+            published(report);
+        } catch (FeatureMissingException _) {
+            // Older data is being opened, and a member is missing. The next round tries again.
+        }
     }
 }

@@ -60,36 +60,16 @@ final class Heartbeats {
         long sentNanos = System.nanoTime();
         return peerClients
                 .ping(node.address(), heartbeat, TIMEOUT_MILLIS)
-                .whenComplete((response, failure) -> {
+                .whenComplete((response, _) -> {
                     if (response instanceof PeerResponse.Status status) {
                         memory.heard(node.node(), status.capacity());
                         verifier.heard(status.verdicts());
                         greetings.onHeartbeatResponse(node.address(), status.greeting(), sentNanos);
-                    } else if (failure == null || !PeerClients.isUnknownRequest(failure)) {
+                    } else {
                         memory.heard(node.node(), null);
                     }
                 })
-                .thenApply(response -> response instanceof PeerResponse.Status status ? status.pong() : response)
-                .exceptionallyCompose(failure -> PeerClients.isUnknownRequest(failure)
-                        ? sendSeparately(node, heartbeat)
-                        : CompletableFuture.failedFuture(failure));
-    }
-
-    /** Sends the requests that nodes of feature level 8 understand, during a rolling upgrade. */
-    private CompletableFuture<PeerResponse> sendSeparately(ClusterNode node, PeerRequest.Heartbeat heartbeat) {
-        var address = node.address();
-        var _ = peerClients
-                .ask(address, new PeerRequest.AskCapacity(), TIMEOUT_MILLIS)
-                .whenComplete((response, _) -> memory.heard(
-                        node.node(), response instanceof PeerResponse.Capacity capacity ? capacity : null));
-        var _ = peerClients
-                .ask(address, new PeerRequest.ExchangeVerdicts(heartbeat.verdicts()), TIMEOUT_MILLIS)
-                .thenAccept(response -> verifier.heard(PeerClients.expect(PeerResponse.Verdicts.class, response)
-                        .own()));
-        if (heartbeat.positions() != null) {
-            var _ = peerClients.ask(address, heartbeat.positions(), TIMEOUT_MILLIS);
-        }
-        return peerClients.ping(address, new PeerRequest.Ping(), TIMEOUT_MILLIS);
+                .thenApply(response -> response instanceof PeerResponse.Status status ? status.pong() : response);
     }
 
     PeerResponse.Status answer(PeerRequest.Heartbeat heartbeat) {

@@ -1,8 +1,6 @@
 package io.holdfast.raft;
 
-import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.NodeFigures;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.raft.group.DiskLimit;
 import io.holdfast.raft.membership.ClusterConflicts;
 import io.holdfast.raft.membership.ClusterViews;
@@ -19,7 +17,6 @@ record LocalNodeFigures(
         NodeFigures.Settings settings,
         DiskLimit disk,
         ClusterViews views,
-        FeatureLevel features,
         ClusterConflicts conflicts)
         implements Supplier<NodeFigures> {
 
@@ -36,6 +33,6 @@ record LocalNodeFigures(
                 free == Long.MAX_VALUE ? NodeFigures.UNKNOWN : free,
                 total == 0 ? NodeFigures.UNKNOWN : total,
                 NodeFigures.lags(views.groups()),
-                features.agreed() >= FeatureBound.REVISED_RULES ? settings.with(conflicts.errors().stream()) : null);
+                settings.with(conflicts.errors().stream()));
     }
 }

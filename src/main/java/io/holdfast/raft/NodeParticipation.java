@@ -16,6 +16,7 @@ import io.holdfast.raft.membership.ClusterConflicts;
 import io.holdfast.raft.membership.CoordinationStatus;
 import io.holdfast.raft.membership.GreetingExchange;
 import io.holdfast.raft.membership.OutdatedDisk;
+import io.holdfast.raft.peer.UpgradeAgreement;
 import io.holdfast.raft.ratis.RatisServer;
 import io.holdfast.raft.storage.DataDirectory;
 import io.holdfast.raft.storage.SharedStorage;
@@ -54,6 +55,7 @@ final class NodeParticipation {
     private final ClusterBootstrap clusterBootstrap;
     private final ClusterConflicts conflicts;
     private final GreetingExchange greetings;
+    private final UpgradeAgreement features;
     private final DiskInspection inspection;
     private final GroupJoin join;
     private final RatisServerStarter engineStart;
@@ -70,6 +72,7 @@ final class NodeParticipation {
             ClusterBootstrap clusterBootstrap,
             ClusterConflicts conflicts,
             GreetingExchange greetings,
+            UpgradeAgreement features,
             DiskInspection inspection,
             GroupJoin join,
             RatisServerStarter engineStart,
@@ -81,6 +84,7 @@ final class NodeParticipation {
         this.clusterBootstrap = clusterBootstrap;
         this.conflicts = conflicts;
         this.greetings = greetings;
+        this.features = features;
         this.inspection = inspection;
         this.join = join;
         this.engineStart = engineStart;
@@ -247,6 +251,7 @@ final class NodeParticipation {
         }
         conflicts.restoredFrom(disk.restore().origin(founder));
         settle(founder);
+        features.onFounded();
         LOG.info(
                 "founding node={} cluster={} founders={} data-groups={}",
                 founder.node(),

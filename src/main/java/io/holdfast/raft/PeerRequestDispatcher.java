@@ -17,7 +17,6 @@ import io.holdfast.raft.group.LeaderLossDetector;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalNode;
-import io.holdfast.raft.group.MemoryLimit;
 import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.group.PeerLoadSurvey;
@@ -58,7 +57,6 @@ record PeerRequestDispatcher(
         LeaderLossDetector leaderLossDetector,
         PeerLoadSurvey load,
         Heartbeats heartbeats,
-        MemoryLimit memory,
         LocalNodeFigures figures,
         SnapshotCopies snapshotCopies,
         MetadataSource metadata,
@@ -85,7 +83,6 @@ record PeerRequestDispatcher(
                         group -> new PeerResponse.Answered(new ReplicaExecution(group).query(asked.inquiry())));
             case PeerRequest.Heartbeat heartbeat -> heartbeats.answer(heartbeat);
             case PeerRequest.Ping _ -> heartbeats.pong();
-            case PeerRequest.AskCapacity _ -> memory.own();
             case PeerRequest.Features _ -> new PeerResponse.Features(self(), FeatureBound.CURRENT, features.reported());
             case PeerRequest.AskFigures _ -> new PeerResponse.Figures(self(), figures.get());
             case PeerRequest.AskCommit _ ->

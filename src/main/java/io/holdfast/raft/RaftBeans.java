@@ -234,8 +234,8 @@ class RaftBeans {
     }
 
     @Bean
-    PeriodicTask clusterEventReporting(PeriodicScheduler scheduler, CoordinationGroup group, FeatureLevel level) {
-        return scheduler.task(PeriodicWork.CLUSTER_EVENTS, new ClusterEventReporter(group, level)::tick);
+    PeriodicTask clusterEventReporting(PeriodicScheduler scheduler, CoordinationGroup group) {
+        return scheduler.task(PeriodicWork.CLUSTER_EVENTS, new ClusterEventReporter(group)::tick);
     }
 
     @Bean

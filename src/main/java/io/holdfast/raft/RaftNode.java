@@ -3,7 +3,6 @@ package io.holdfast.raft;
 import io.holdfast.cluster.NodeFigures;
 import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.concurrent.PeriodicWork;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.raft.backup.ClusterRestore;
 import io.holdfast.raft.backup.SnapshotCopies;
 import io.holdfast.raft.group.DiskLimit;
@@ -153,7 +152,6 @@ final class RaftNode {
                     groups,
                     peers.clients(),
                     verdicts,
-                    membership.features(),
                     membership.leadershipTransfer());
             var outdatedDisk = new OutdatedDisk(
                     storage.data(), local, setup, peers.clients(), storage.shared(), membership.activityCounters());
@@ -193,7 +191,6 @@ final class RaftNode {
                     clients.roundTrips(),
                     local,
                     links,
-                    features,
                     membership.nodeRegistry(),
                     membership.successors(),
                     membership.leadershipTransfer(),
@@ -209,7 +206,7 @@ final class RaftNode {
                     peers.codec(),
                     verifier::divergences);
             var figures = new LocalNodeFigures(
-                    options.version(), options.settings(), replicas.disk(), views, features, membership.conflicts());
+                    options.version(), options.settings(), replicas.disk(), views, membership.conflicts());
             var heartbeats = new Heartbeats(
                     local,
                     clients,
@@ -234,7 +231,6 @@ final class RaftNode {
                     membership.leaderLossDetector(),
                     membership.load(),
                     heartbeats,
-                    replicas.memory(),
                     figures,
                     new SnapshotCopies(storage.data().backupDirectory(), groups::machine),
                     new MetadataSource(setup.primitives(), peers.codec()),
@@ -303,7 +299,7 @@ final class RaftNode {
         var engineStart = new RatisServerStarter(
                 setup, storage.data().raft(), storage.budget(), storage.shared(), groups, service);
         participation = new NodeParticipation(
-                setup, local, disk, groups, bootstrap, conflicts, greetings, inspection, join, engineStart, threads);
+                setup, local, disk, groups, bootstrap, conflicts, greetings, membership.features(), inspection, join, engineStart, threads);
     }
 
     /** Creates the lifecycle that runs this node; called once. */
@@ -364,7 +360,7 @@ final class RaftNode {
         var coordination = local.group(LocalGroups.COORDINATION);
         if (coordination != null) {
             maintenance.tick(coordination, nowMillis);
-            if (membership.features().agreed() >= FeatureBound.TOPOLOGY) {
+            if (!membership.features().isBelowRelease()) {
                 membership.registration().tick(coordination);
             }
         }

@@ -1,10 +1,8 @@
 package io.holdfast.web;
 
-import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.core.AccessRole;
 import io.holdfast.core.CatalogMachine;
 import io.holdfast.core.Command;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Quota;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,11 +15,9 @@ import org.springframework.stereotype.Component;
 public final class CatalogQuotas {
 
     private final QuotaProperties properties;
-    private final FeatureLevel featureLevel;
 
-    CatalogQuotas(QuotaProperties properties, FeatureLevel featureLevel) {
+    CatalogQuotas(QuotaProperties properties) {
         this.properties = properties;
-        this.featureLevel = featureLevel;
     }
 
     public @Nullable Quota forCaches() {
@@ -41,10 +37,10 @@ public final class CatalogQuotas {
         return quota("queue", properties.schedulesMax());
     }
 
-    /** Null without authentication, and during an upgrade. A caller that may delete all definitions has no limit. */
+    /** Null without authentication. A caller that may delete all definitions has no limit. */
     private @Nullable Quota quota(String kind, int max) {
         var caller = Caller.current();
-        if (caller.principal().isEmpty() || featureLevel.agreed() < FeatureBound.RECLAMATION) {
+        if (caller.principal().isEmpty()) {
             return null;
         }
         return new Quota(
@@ -86,13 +82,9 @@ public final class CatalogQuotas {
      * Authorizes the deletion of a definition that has no version.
      *
      * @return the creator that the definition must have; null for an operator
-     * @throws ProblemException unless the caller is an operator, while an upgrade keeps creators from being recorded
      */
-    public @Nullable String creatorToDelete(String kind, String name) {
+    public static @Nullable String creatorToDelete(String kind, String name) {
         var caller = Caller.current();
-        if (featureLevel.agreed() < FeatureBound.RECLAMATION) {
-            caller.require(AccessRole.OPERATOR, kind, name);
-        }
         return caller.access().allows(AccessRole.OPERATOR, kind, name) ? null : caller.principal();
     }
 }

@@ -1,7 +1,6 @@
 package io.holdfast.web;
 
 import io.holdfast.cluster.CoordinationGroup;
-import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.NodeChannels;
 import io.holdfast.cluster.NodeMessenger;
 import io.holdfast.cluster.PeerState;
@@ -28,43 +27,35 @@ public final class NodeQueries {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeQueries.class);
 
-    /** @param missing the nodes that did not answer in time, or cannot be asked until an upgrade has finished */
+    /** @param missing the nodes that did not answer in time */
     public record Answers<A>(SortedMap<String, A> byNode, List<String> missing) {}
 
     private final CoordinationGroup coordinationGroup;
-    private final FeatureLevel featureLevel;
     private final NodeChannels channels;
 
-    public NodeQueries(CoordinationGroup coordinationGroup, FeatureLevel featureLevel, NodeChannels channels) {
+    public NodeQueries(CoordinationGroup coordinationGroup, NodeChannels channels) {
         this.coordinationGroup = coordinationGroup;
-        this.featureLevel = featureLevel;
         this.channels = channels;
     }
 
-    /**
-     * Registers this node's answer to the requests on a channel.
-     *
-     * @param level the feature level that introduced the channel
-     */
+    /** Registers this node's answer to the requests on a channel. */
     public <A> NodeQuery<A> register(
-            NodeChannels.Channel channel, int level, Class<A> type, Function<String, A> answer) {
+            NodeChannels.Channel channel, Class<A> type, Function<String, A> answer) {
         var messenger = channels.channel(channel);
         messenger.receive(request -> new Payload(JsonMapper.shared()
                 .writeValueAsBytes(answer.apply(new String(request.bytes(), StandardCharsets.UTF_8)))));
-        return new NodeQuery<>(messenger, level, type, answer);
+        return new NodeQuery<>(messenger, type, answer);
     }
 
     /** A query that every node answers. */
     public final class NodeQuery<A> {
 
         private final NodeMessenger messenger;
-        private final int level;
         private final Class<A> type;
         private final Function<String, A> answer;
 
-        private NodeQuery(NodeMessenger messenger, int level, Class<A> type, Function<String, A> answer) {
+        private NodeQuery(NodeMessenger messenger, Class<A> type, Function<String, A> answer) {
             this.messenger = messenger;
-            this.level = level;
             this.type = type;
             this.answer = answer;
         }
@@ -96,9 +87,6 @@ public final class NodeQueries {
 
         /** Queries one node; the result is empty if it does not answer. */
         public CompletableFuture<Optional<A>> ask(String node, String argument, Duration timeout) {
-            if (featureLevel.agreed() < level) {
-                return none();
-            }
             var request = new Payload(argument.getBytes(StandardCharsets.UTF_8));
             return messenger
                     .ask(node, request, messenger.timeoutFor(node, timeout))

@@ -75,10 +75,8 @@ public final class Codec implements RowCodec {
         try (var out = new CborWriter()) {
             requestCodec.write(out, request);
             if (!isReadableEverywhere(out.featureLevel())) {
-                var what = out.featureLevel() == FeatureBound.NAMES
-                        ? "names with other characters than letters, digits and . _ - : are"
-                        : "this request is";
-                throw new FeatureMissingException(what + " accepted once every node of the cluster runs this version");
+                throw new FeatureMissingException(
+                        "this request is accepted once every node of the cluster runs this version; try again when all have been upgraded");
             }
             return out.take();
         }

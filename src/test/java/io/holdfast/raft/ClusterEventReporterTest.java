@@ -15,7 +15,6 @@ import io.holdfast.cluster.NodeStatus;
 import io.holdfast.cluster.PeerState;
 import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.cluster.RaftRole;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Request;
 import io.holdfast.nodes.NodeCommand.Observation;
 import io.holdfast.nodes.NodeCommand.Report;
@@ -33,7 +32,6 @@ class ClusterEventReporterTest {
     private String leader = "n1";
     private long term = 1;
     private PeerState third = PeerState.ALIVE;
-    private int level = FeatureBound.TOPOLOGY;
 
     private ClusterEventReporter reporter(String self) {
         var coordination = mock(CoordinationGroup.class);
@@ -46,7 +44,7 @@ class ClusterEventReporterTest {
             feed.append(feed.last().index() + 1, 0, List.of(new NodeRegistryEvent.Reported(report)));
             return null;
         });
-        return new ClusterEventReporter(coordination, () -> level);
+        return new ClusterEventReporter(coordination);
     }
 
     private ClusterView view(String self) {
@@ -98,15 +96,5 @@ class ClusterEventReporterTest {
                         new Report(Observation.LEADER_CHANGED, "n2", "coordination", 3),
                         new Report(Observation.LEADER_CHANGED, "n1", "coordination", 4),
                         new Report(Observation.NODE_RECOVERED, "n3", "", 0));
-    }
-
-    @Test
-    void nothingIsPublishedWhileANodeRunsAnEarlierVersion() {
-        level = FeatureBound.REVISED_RULES;
-        third = PeerState.FAILED;
-        elect("n1");
-        elect("n2");
-
-        assertThat(published).isEmpty();
     }
 }

@@ -70,26 +70,13 @@ class HeartbeatsTest {
         assertThat(requests)
                 .doesNotContain(
                         PeerRequest.Ping.class,
-                        PeerRequest.AskCapacity.class,
                         PeerRequest.ExchangeVerdicts.class,
                         PeerRequest.ReportPositions.class);
     }
 
     @Test
-    void latestReleaseStillGetsTheSeparateRequests() throws IOException {
-        replaceN2(Map.of());
-
-        Eventually.until(() -> requests.containsAll(List.of(
-                PeerRequest.Ping.class,
-                PeerRequest.Greet.class,
-                PeerRequest.AskCapacity.class,
-                PeerRequest.ExchangeVerdicts.class,
-                PeerRequest.ReportPositions.class)));
-    }
-
-    @Test
     void nodeRefusesToStartBesideAnEarlierRelease() throws IOException {
-        replaceN2(Map.of(PeerRequest.Features.class, new PeerResponse.Features("n2", 7, 7)));
+        replaceN2(Map.of(PeerRequest.Features.class, new PeerResponse.Features("n2", 9, 9)));
         cluster.stop("n1");
 
         assertThatThrownBy(() -> cluster.start("n1"))

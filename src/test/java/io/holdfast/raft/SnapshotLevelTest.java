@@ -46,9 +46,8 @@ class SnapshotLevelTest {
     private Path group;
 
     private final SnapshotStorage storage = new SnapshotStorage(false);
-    private int agreedLevel = FeatureBound.NAMES;
     private final ReplicaSnapshots snapshots = new ReplicaSnapshots(
-            new Codec(List.of(LOCKS), () -> agreedLevel), storage, () -> new EventFeed.EventId(3, 1));
+            new Codec(List.of(LOCKS)), storage, () -> new EventFeed.EventId(3, 1));
     private RaftStorage disk;
 
     @BeforeEach
@@ -78,12 +77,7 @@ class SnapshotLevelTest {
 
     @Test
     void aSnapshotHasTheFeatureLevelOfItsContent() throws IOException {
-        assertThat(levelOf(holding("orders"))).isEqualTo(FeatureBound.FIRST);
-        assertThat(levelOf(holding("orders/42"))).isEqualTo(FeatureBound.NAMES);
-
-        agreedLevel = FeatureBound.VERIFICATION;
-
-        assertThat(levelOf(holding("orders"))).as("with the running hash").isEqualTo(FeatureBound.VERIFICATION);
+        assertThat(levelOf(holding("orders"))).as("with the last event").isEqualTo(FeatureBound.REVISED_RULES);
     }
 
     private int levelOf(Replica replica) throws IOException {

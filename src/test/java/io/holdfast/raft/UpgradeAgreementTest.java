@@ -103,24 +103,23 @@ class UpgradeAgreementTest {
         return agreement.agreed() == FeatureBound.CURRENT;
     }
 
-    /** During a rolling upgrade, names such as orders/42 stay valid. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theLevelOfThePreviousReleaseHoldsUntilTheLastNodeIsUpgraded(boolean hasRecord) throws IOException {
         if (hasRecord) {
-            Files.writeString(data.resolve("feature-level"), Integer.toString(FeatureBound.NAMES));
+            Files.writeString(data.resolve("feature-level"), Integer.toString(FeatureBound.RELEASED));
         }
-        level = FeatureBound.NAMES;
+        level = FeatureBound.RELEASED;
         agreed = 0;
         var agreement = agreement("n2");
 
         Eventually.until(() -> {
             agreement.tick(true);
-            return agreement.agreed() == FeatureBound.NAMES;
+            return agreement.reported() == FeatureBound.RELEASED;
         });
         ask(agreement);
 
-        assertThat(agreement.reported()).isEqualTo(FeatureBound.NAMES);
+        assertThat(agreement.reported()).isEqualTo(FeatureBound.RELEASED);
         assertThat(agreement.isUndecided()).isFalse();
         awaitAdmission(agreement);
         level = FeatureBound.CURRENT;
@@ -153,20 +152,20 @@ class UpgradeAgreementTest {
         });
     }
 
-    /** All nodes may have been downgraded to feature level 1, and now be upgraded a second time. */
+    /** All nodes may have been rolled back, and now be upgraded a second time. */
     @Test
     void theRecordedLevelIsDiscardedIfAReachableNodeDoesNotSupportIt() throws IOException {
         Files.writeString(data.resolve("feature-level"), Integer.toString(FeatureBound.CURRENT));
+        level = FeatureBound.RELEASED;
         var agreement = agreement("n2");
-        assertThat(isCurrent(agreement)).isFalse();
+        assertThat(agreement.agreed()).isEqualTo(FeatureBound.RELEASED);
 
         Eventually.until(() -> {
             agreement.tick(true);
-            return !agreement.isUndecided();
+            return !agreement.isPending();
         });
 
-        assertThat(isCurrent(agreement)).isFalse();
-        assertThat(agreement.reported()).isEqualTo(FeatureBound.FIRST);
+        assertThat(agreement.reported()).isEqualTo(FeatureBound.RELEASED);
         assertThat(agreement("n2").isUndecided()).isFalse();
 
         level = FeatureBound.CURRENT;
@@ -176,11 +175,12 @@ class UpgradeAgreementTest {
         });
     }
 
-    /** The unreachable node may still have feature level 1, as n2 has found out. */
+    /** The unreachable node may still run the latest release, as n2 has found out. */
     @Test
     void theRecordedLevelIsDiscardedIfAnUpgradedNodeContradictsIt() throws IOException {
         Files.writeString(data.resolve("feature-level"), Integer.toString(FeatureBound.CURRENT));
         level = FeatureBound.CURRENT;
+        agreed = FeatureBound.RELEASED;
         var agreement = agreement("n2", "n3");
 
         Eventually.until(() -> {
@@ -203,10 +203,13 @@ class UpgradeAgreementTest {
     }
 
     @Test
-    void anOlderNodeCanJoinOnlyBeforeAHigherLevelIsAgreed() {
+    void theLatestReleaseCanJoinOnlyBeforeAHigherLevelIsAgreed() {
         var address = "127.0.0.1:" + server.port();
         var agreement = agreement();
-        assertThat(agreement.mayJoin(address)).isTrue();
+        level = FeatureBound.RELEASED - 1;
+        assertThat(agreement.mayJoin(address)).isFalse();
+        level = FeatureBound.RELEASED;
+        awaitAdmission(agreement);
 
         agreement.tick(true);
         assertThat(isCurrent(agreement)).isTrue();
@@ -222,8 +225,12 @@ class UpgradeAgreementTest {
         level = FeatureBound.CURRENT;
         // Only n2 answers.
         var joined = agreement("n2", "n3");
-        ask(joined);
+        Eventually.until(() -> {
+            joined.tick(true);
+            return !joined.isPending();
+        });
         assertThat(joined.reported()).isEqualTo(FeatureBound.FIRST);
+        assertThat(joined.unconfirmedNodes()).containsExactly("n3");
 
         agreed = FeatureBound.CURRENT;
         Eventually.until(() -> {
@@ -241,6 +248,23 @@ class UpgradeAgreementTest {
         assertThat(isCurrent(agreement)).isFalse();
         agreement.tick(true);
         assertThat(isCurrent(agreement)).isTrue();
+    }
+
+    @Test
+    void foundedClusterHasTheLevelOfTheReleaseWhileAFounderIsDown() {
+        level = FeatureBound.CURRENT;
+        agreed = 0;
+        // Only n2 answers.
+        var founder = agreement("n2", "n3");
+
+        founder.onFounded();
+
+        Eventually.until(() -> {
+            founder.tick(true);
+            return !founder.isPending();
+        });
+        assertThat(founder.reported()).isEqualTo(FeatureBound.RELEASED);
+        assertThat(agreement("n2", "n3").isBelowRelease()).as("after a restart").isFalse();
     }
 
     @Test

@@ -71,7 +71,6 @@ class ZonedClusterTest {
                 registry,
                 membership.leaderHints(),
                 membership.failureDetector()::isAlive,
-                membership.features(),
                 () -> rates);
         var clock = new AtomicLong();
         Eventually.until(

@@ -30,43 +30,14 @@ class RequestBodiesTest {
     private static final String FORM = "application/x-www-form-urlencoded";
 
     private final InMemoryCoordinationGroup consensus;
-    private final SwitchableFeatureLevel nodes;
     private final Http http;
     private final String lock = "/api/v1/locks/sent-" + UUID.randomUUID();
 
     RequestBodiesTest(
             @Autowired InMemoryCoordinationGroup consensus,
-            @Autowired SwitchableFeatureLevel nodes,
             @LocalServerPort int port) {
         this.consensus = consensus;
-        this.nodes = nodes;
         http = new Http(port);
-    }
-
-    /** After a restart a node does not know at once whether all others have been upgraded. */
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void retryIsRecognisedAtAnyFeatureLevel(boolean known) {
-        var key = "k-" + UUID.randomUUID();
-        var queue = "/api/v1/queues/repeated-" + UUID.randomUUID();
-        http.put(queue, "{}");
-        var lockBody = "{\"ttl\": \"1m\", \"owner\": \"alice\"}";
-        var messages = "{\"messages\": [ {\"priority\": 1, \"body\": 1} ]}";
-        try {
-            nodes.set(known);
-            var held = http.post(lock + "/acquire", lockBody, "Idempotency-Key", key);
-            var sent = http.post(queue + "/messages/batch", messages, "Idempotency-Key", key);
-            nodes.set(!known);
-
-            assertThat(http.post(lock + "/acquire", lockBody, "Idempotency-Key", key)
-                            .text())
-                    .isEqualTo(held.text());
-            assertThat(http.post(queue + "/messages/batch", messages, "Idempotency-Key", key)
-                            .text())
-                    .isEqualTo(sent.text());
-        } finally {
-            nodes.set(true);
-        }
     }
 
     @BeforeEach

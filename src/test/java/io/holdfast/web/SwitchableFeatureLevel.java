@@ -6,14 +6,14 @@ import io.holdfast.core.FeatureBound;
 /** A feature level that a test can switch. */
 public final class SwitchableFeatureLevel implements FeatureLevel {
 
-    private volatile boolean current = true;
+    private volatile int level = FeatureBound.CURRENT;
 
-    public void set(boolean isCurrent) {
-        current = isCurrent;
+    public void set(int agreed) {
+        level = agreed;
     }
 
     @Override
     public int agreed() {
-        return current ? FeatureBound.CURRENT : FeatureBound.FIRST;
+        return level;
     }
 }

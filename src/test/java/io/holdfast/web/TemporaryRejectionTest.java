@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** No operation replays a capacity rejection. A new problem code for a limit must be classified here. */
@@ -149,26 +148,6 @@ class TemporaryRejectionTest {
         assertThat(attempt.get().text()).doesNotContain("queue-full");
         assertThat(attempt.get().header(Api.REPLAYED)).isEqualTo("true");
         assertThat(http.get(queue + "/stats").json().path("ready").asInt()).isEqualTo(2);
-        http.delete(queue);
-    }
-
-    @Test
-    void rejectionIsStoredDuringAnUpgrade(@Autowired SwitchableFeatureLevel level) {
-        var queue = "/api/v1/queues/" + name;
-        http.put(queue, "{\"shards\":1,\"messagesMax\":1}");
-        http.post(queue + "/messages", "1");
-        level.set(false);
-        try {
-            http.post(queue + "/messages", "2", Api.IDEMPOTENCY_KEY, name);
-        } finally {
-            level.set(true);
-        }
-
-        http.put(queue, "{\"shards\":1,\"messagesMax\":10}");
-
-        assertThat(http.post(queue + "/messages", "2", Api.IDEMPOTENCY_KEY, name)
-                        .code())
-                .isEqualTo("queue-full");
         http.delete(queue);
     }
 }

@@ -1,8 +1,6 @@
 package io.holdfast.cache.coherence;
 
-import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.NodeMessenger;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Payload;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -21,12 +19,10 @@ final class CoherenceCalls {
     private static final Logger LOG = LoggerFactory.getLogger(CoherenceCalls.class);
 
     private final NodeMessenger nodeMessenger;
-    private final FeatureLevel featureLevel;
     private final CoherenceMessage.MessageCodec messageCodec = new CoherenceMessage.MessageCodec();
 
-    CoherenceCalls(NodeMessenger nodeMessenger, FeatureLevel featureLevel) {
+    CoherenceCalls(NodeMessenger nodeMessenger) {
         this.nodeMessenger = nodeMessenger;
-        this.featureLevel = featureLevel;
     }
 
     /** Sends a request to a node, which may be this one. The result is null if there is no answer in time. */
@@ -63,10 +59,6 @@ final class CoherenceCalls {
 
     private Payload codecFailure(String reason, RuntimeException cause) {
         LOG.error(reason, cause);
-        if (featureLevel.agreed() < FeatureBound.TOPOLOGY) {
-            // The requester may not know the message, and gets no answer instead.
-            throw cause;
-        }
         return messageCodec.write(new CoherenceMessage.CodecFailure(reason + ": " + cause));
     }
 }

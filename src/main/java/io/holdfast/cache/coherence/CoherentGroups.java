@@ -85,7 +85,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
         this.featureLevel = dependencies.featureLevel();
         this.ticker = dependencies.scheduler().selfPaced(PeriodicWork.CACHE_LEASES, this::tickAll);
         this.isSlow = dependencies.isSlow();
-        this.calls = new CoherenceCalls(nodeMessenger, featureLevel);
+        this.calls = new CoherenceCalls(nodeMessenger);
         this.meters = dependencies.meters();
         this.refreshMeters = dependencies.refreshMeters();
         this.coherenceSendQueue = new CoherenceSendQueue(nodeMessenger, messageCodec, this, threads);
@@ -216,9 +216,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
 
     /** See {@link VictimSelection#select}. */
     List<CacheCommand.Victim> selectVictims(DataGroup group, CacheName cache, int minimum) {
-        return featureLevel.agreed() < FeatureBound.TOPOLOGY
-                ? VictimSelection.BY_WRITE_ORDER.select(group, cache, minimum)
-                : named(group.name()).victims().select(cache, minimum);
+        return named(group.name()).victims().select(cache, minimum);
     }
 
     @Override

@@ -178,7 +178,7 @@ public final class BatchOperations {
             Function<List<T>, CacheCommand> command) {
         eviction.evict(cache.cache(), part.group());
         var before = first.batched();
-        if (before.isTemporary() && !first.replayed() && !mutation.storesTemporaryRejections()) {
+        if (before.isTemporary() && !first.replayed()) {
             // The idempotency key is still free, and a client's retry will look for the result there.
             return submit(mutation, "b" + part.number(), part.group(), command.apply(part.items()));
         }

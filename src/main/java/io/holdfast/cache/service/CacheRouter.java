@@ -263,17 +263,12 @@ public final class CacheRouter {
 
     private CacheCommand.Configure configuration(CacheDefinition cache) {
         return new CacheCommand.Configure(
-                cache.cache(), cache.birth(), cache.version(), cache.settings(), share(cache), hasRevisedRules());
+                cache.cache(), cache.birth(), cache.version(), cache.settings(), share(cache), /* revised= */ true);
     }
 
     /** The part of the cache's size limit that each data group has. */
     private long share(CacheDefinition cache) {
         return Math.ceilDiv(cache.settings().bytesMax(), Math.max(1, entryRouter.count()));
-    }
-
-    /** Whether all nodes support the revised rules for caches (feature level 4). */
-    public boolean hasRevisedRules() {
-        return featureLevel.hasRevisedRules();
     }
 
     /** Whether all nodes support this feature level. */

@@ -50,8 +50,7 @@ public final class EntryWriter {
             eviction.evict(key.cache(), home);
             // A stored refusal occupies its idempotency key. A free key must be reused, or a client's retry would
             // repeat the change.
-            boolean isStored = reply.replayed() || mutation.storesTemporaryRejections();
-            reply = cacheRouter.submit(mutation, isStored ? part + "room" : name, home, command);
+            reply = cacheRouter.submit(mutation, reply.replayed() ? part + "room" : name, home, command);
         }
         if (mayCrowd(reply.result())) {
             eviction.begin(key.cache(), home);

@@ -8,7 +8,6 @@ import io.holdfast.cache.CacheQueryResult.DisposableRows;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.StateMemory;
 import io.holdfast.concurrent.PeriodicWork;
-import io.holdfast.core.FeatureBound;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -73,9 +72,7 @@ final class MemoryEviction {
     /** Runs one round, and returns the pause before the next. */
     Duration round() {
         long deadline = System.nanoTime() + ROUND.toNanos();
-        if (cacheRouter.supports(FeatureBound.RECLAMATION)) {
-            relieve(deadline);
-        }
+        relieve(deadline);
         return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
     }
 

@@ -10,7 +10,6 @@ import io.holdfast.cache.CacheSettings;
 import io.holdfast.cache.catalog.CacheDefinition;
 import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.core.Command;
-import io.holdfast.core.FeatureMissingException;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.Results;
@@ -40,10 +39,6 @@ public final class PrefixDeletion {
                     + " that only Redis has; tag the entries, and purge the tag");
         }
         var groups = RequestInput.valid(() -> reader.groups(new CacheQuery.OfPrefix(cache.cache(), prefix)));
-        if (!cacheRouter.hasRevisedRules()) {
-            throw new FeatureMissingException(
-                    "\"prefix\" is accepted once every node of the cluster runs this version");
-        }
         mutation.check();
         var replies = cacheRouter.each(groups, group -> {
             var command = new DeleteAll(cache.cache(), removals(cache, prefix, group), false);

@@ -1,8 +1,6 @@
 package io.holdfast.cache.service;
 
 import io.holdfast.cache.CacheQuery.OfPrefix;
-import io.holdfast.core.FeatureBound;
-import io.holdfast.core.FeatureMissingException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -35,9 +33,6 @@ public final class ViewRequests {
      * @param client whether the client is still connected
      */
     public PrefixView read(String cache, String prefix, @Nullable String after, Duration wait, BooleanSupplier client) {
-        if (!cacheRouter.supports(FeatureBound.CACHE_VIEWS)) {
-            throw new FeatureMissingException("views are available once every node of the cluster runs this version");
-        }
         var query = new OfPrefix(cacheRouter.cache(cache).cache(), prefix);
         var changed = after != null && wait.isPositive()
                 ? waiters.admit(() -> await(watches.join(query, after), wait, client))

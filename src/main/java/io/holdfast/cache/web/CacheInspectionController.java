@@ -17,7 +17,6 @@ import io.holdfast.cache.web.CacheNodeResponses.NodesView;
 import io.holdfast.cache.web.CacheResponses.KeyPageView;
 import io.holdfast.cache.web.CacheResponses.KeyView;
 import io.holdfast.cache.web.CacheResponses.StatsView;
-import io.holdfast.core.FeatureMissingException;
 import io.holdfast.web.Api;
 import io.holdfast.web.Page;
 import io.holdfast.web.RequestInput;
@@ -81,10 +80,6 @@ class CacheInspectionController {
         int rows = RequestInput.limit(limit);
         Page.reserve(rows * cacheRouter.groups().size());
         var asked = new Keys(found.cache(), row == null ? "" : row, rows, prefix.isEmpty() ? null : prefix);
-        if (!prefix.isEmpty() && !cacheRouter.hasRevisedRules()) {
-            throw new FeatureMissingException(
-                    "\"prefix\" is accepted once every node of the cluster runs this version");
-        }
         var pages = cacheRouter.each(cacheRouter.groups(), group -> {
             cacheRouter.ensurePartition(found, group);
             return cacheRouter.group(group).ask(asked);

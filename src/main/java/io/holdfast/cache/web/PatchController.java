@@ -93,7 +93,7 @@ class PatchController {
         long condition = WriteOptions.condition(mutation);
         var tags = WriteOptions.tags(mutation);
         var command = RequestInput.valid(
-                () -> new Increment(name, by, freshness, condition, cacheRouter.hasRevisedRules(), tags));
+                () -> new Increment(name, by, freshness, condition, /* restartsStale= */ true, tags));
         return replies.count(command, mutation);
     }
 

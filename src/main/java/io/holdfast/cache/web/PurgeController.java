@@ -10,7 +10,6 @@ import io.holdfast.cache.service.CacheProblems;
 import io.holdfast.cache.service.CacheRouter;
 import io.holdfast.cache.service.PrefixDeletion;
 import io.holdfast.cache.web.CacheResponses.PurgeView;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.web.Api;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
@@ -101,7 +100,7 @@ class PurgeController {
         var tags = EntryTags.read(given);
         var mode = RequestInput.choice("mode", text, Mode.HARD);
         var command = RequestInput.valid(() ->
-                new Purge(cache.cache(), tags, mode == Mode.SOFT, cacheRouter.supports(FeatureBound.RECLAMATION)));
+                new Purge(cache.cache(), tags, mode == Mode.SOFT, /* summarizes= */ true));
         return everywhere(command, new PurgeView(cache.cache().value(), tags, RequestInput.word(mode)), mutation);
     }
 

@@ -28,7 +28,7 @@ final class MirroredQueues {
      */
     record MirroredSettings(long birth, QueueSettings settings) {}
 
-    /** The settings that feature level 1 does not have. */
+    /** The settings that an entry of an earlier version may lack. */
     private static final List<String> LATER_SETTINGS = Arrays.stream(QueueSettings.class.getRecordComponents())
             .filter(setting -> setting.isAnnotationPresent(Since.class))
             .map(RecordComponent::getName)
@@ -62,15 +62,6 @@ final class MirroredQueues {
         return mapper.treeToValue(tree, MirroredSettings.class);
     }
 
-    /** Leaves out the defaults of later settings, so that versions which do not know them can read the mirror. */
-    private String format(QueueDefinition queue) {
-        ObjectNode tree = mapper.valueToTree(new MirroredSettings(queue.birth(), queue.settings()));
-        tree.withObjectProperty("settings")
-                .properties()
-                .removeIf(setting -> setting.getValue().equals(defaults.get(setting.getKey())));
-        return mapper.writeValueAsString(tree);
-    }
-
     /** Updates the mirror to match the catalog, which must have been read after {@code mirrored}. */
     void write(Map<String, String> mirrored, List<QueueDefinition> catalog) {
         var permanent = new TreeMap<String, QueueDefinition>();
@@ -85,7 +76,7 @@ final class MirroredQueues {
             }
         });
         permanent.forEach((name, queue) -> {
-            var entry = format(queue);
+            var entry = mapper.writeValueAsString(new MirroredSettings(queue.birth(), queue.settings()));
             var seen = mirrored.get(name);
             if (!entry.equals(seen)) {
                 if (seen != null) {

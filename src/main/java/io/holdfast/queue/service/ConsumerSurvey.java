@@ -2,7 +2,6 @@ package io.holdfast.queue.service;
 
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.NodeChannels;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.QueueName;
 import io.holdfast.queue.QueueQuery;
 import io.holdfast.queue.QueueQueryResult;
@@ -76,12 +75,10 @@ public final class ConsumerSurvey {
         this.shardRouter = shardRouter;
         waiterQuery = queries.register(
                 NodeChannels.Channel.RECEIVE_WAITERS,
-                FeatureBound.ISOLATION,
                 Integer.class,
                 queue -> waiters.waiting().getOrDefault(new QueueName(queue), 0));
         consumerQuery = queries.register(
                 NodeChannels.Channel.CONSUMERS,
-                FeatureBound.ISOLATION,
                 Sightings.class,
                 birth -> new Sightings(consumers.of(Long.parseLong(birth))));
     }
@@ -116,11 +113,7 @@ public final class ConsumerSurvey {
 
     private Optional<List<QueueQueryResult.HolderCount>> holders(QueueDefinition queue, Shard shard) {
         try {
-            return shardRouter.supports(FeatureBound.ISOLATION)
-                    ? Optional.of(shardRouter
-                            .ask(queue, new QueueQuery.Holders(shard))
-                            .holders())
-                    : Optional.empty();
+            return Optional.of(shardRouter.ask(queue, new QueueQuery.Holders(shard)).holders());
         } catch (ClusterException _) {
             return Optional.empty();
         }

@@ -3,7 +3,6 @@ package io.holdfast.queue.service;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.DataGroupReply;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.MessageLease;
 import io.holdfast.queue.QueueCommand.Receive;
 import io.holdfast.queue.QueueLimits;
@@ -223,7 +222,6 @@ public final class MessageReceiver {
      */
     public List<ReceivedMessage> receive(
             QueueDefinition queue, ReceiveOptions receiveOptions, DataGroupMutation mutation) {
-        requireSupported(receiveOptions);
         mutation.check();
         shardRouter.announceLeader(queue, mutation);
         var activity = recordConsumer(queue, receiveOptions, mutation);
@@ -260,13 +258,6 @@ public final class MessageReceiver {
                 ? ShardRouter.of(queue)
                 : List.of(ShardRouter.of(queue, receiveOptions.shard()));
         return shards.stream().collect(Collectors.toMap(shard -> shard, shard -> shardRouter.groupOf(queue, shard)));
-    }
-
-    /** @throws ProblemException if a node of the cluster does not support the options */
-    void requireSupported(ReceiveOptions receiveOptions) {
-        if (receiveOptions.onePerGroup() && !shardRouter.supports(FeatureBound.REVISED_RULES)) {
-            throw new ProblemException(QueueProblems.onePerGroupUnsupported());
-        }
     }
 
     /** Waits until a message was received or the timeout expires. Returns whether the client is still connected. */
@@ -356,7 +347,7 @@ public final class MessageReceiver {
                 receiveOptions.consumer(),
                 nonce,
                 receiveOptions.onePerGroup(),
-                receiveOptions.prefetches() && shardRouter.supports(FeatureBound.PREFETCH)));
+                receiveOptions.prefetches()));
     }
 
     private static List<MessageLease> leases(DataGroupReply dataGroupReply) {

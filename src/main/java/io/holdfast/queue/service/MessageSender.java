@@ -7,7 +7,6 @@ import io.holdfast.cluster.NoRoomException;
 import io.holdfast.cluster.NotLeaderException;
 import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.cluster.OverloadedException;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.NewMessage;
 import io.holdfast.queue.QueueCommand.Send;
 import io.holdfast.queue.QueueLimits;
@@ -170,7 +169,7 @@ public final class MessageSender {
         try {
             var name = Integer.toString(part.shard().number());
             var send = new Send(
-                    part.shard(), trace.addTo(part.messages()), shardRouter.supports(FeatureBound.ORDERED_BATCHES));
+                    part.shard(), trace.addTo(part.messages()), /* ordered= */ true);
             return new PartReply(part, submit(queue, mutation, name, send), null);
         } catch (ClusterException e) {
             return new PartReply(part, null, e);

@@ -3,7 +3,6 @@ package io.holdfast.queue.service;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.cluster.OutcomeUnknownException;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueCommand.Settle;
 import io.holdfast.queue.QueueCommand.SettleAndReceive;
@@ -111,7 +110,6 @@ public final class MessageSettler {
             DataGroupMutation mutation) {
         checkOwner(decisions, mutation.caller());
         if (receiveOptions != null) {
-            messageReceiver.requireSupported(receiveOptions);
             messageReceiver.recordConsumer(queue, receiveOptions, mutation);
         }
         mutation.check();
@@ -199,7 +197,7 @@ public final class MessageSettler {
             boolean receives,
             DataGroupMutation mutation) {
         var settle =
-                new Settle(part.shard(), part.settlements(), starts && shardRouter.supports(FeatureBound.PREFETCH));
+                new Settle(part.shard(), part.settlements(), starts);
         QueueCommand command = receiveOptions == null || !receives
                 ? settle
                 : new SettleAndReceive(

@@ -82,26 +82,16 @@ public final class QueueProblems {
     }
 
     static Problem tooManyCopies(TooManyCopies excess) {
-        var limit = excess.bytes() > QueueLimits.COPY_BYTES_MAX
-                ? QueueLimits.COPY_BYTES_MAX + " bytes"
-                : "%d copies and %d bytes until all nodes are upgraded"
-                        .formatted(QueueLimits.LEVEL_6_COPIES_MAX, QueueLimits.LEVEL_6_COPY_BYTES_MAX);
         return Problem.of(
                 ProblemType.BODY_TOO_LARGE,
-                "the request would make %d copies of %d bytes in total, but the limit is %s; publish fewer or smaller messages"
-                        .formatted(excess.copies(), excess.bytes(), limit));
+                "the request would make %d copies of %d bytes in total, but the limit is %d bytes; publish fewer or smaller messages"
+                        .formatted(excess.copies(), excess.bytes(), QueueLimits.COPY_BYTES_MAX));
     }
 
     static Problem noGroups() {
         return Problem.of(
                 ProblemType.NOT_SUPPORTED,
                 "this cluster was formed without data groups, so it does not support queues");
-    }
-
-    static Problem onePerGroupUnsupported() {
-        return Problem.of(
-                ProblemType.NOT_SUPPORTED,
-                "\"onePerGroup\" requires that all nodes have been upgraded; finish the upgrade, or leave it out");
     }
 
     public static Problem refused(QueueMirrorControl.Refusal refusal) {

@@ -1,11 +1,7 @@
 package io.holdfast.queue.service;
 
 import io.holdfast.cluster.DataGroup;
-import io.holdfast.cluster.FeatureLevel;
-import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.WallClock;
-import io.holdfast.core.FeatureBound;
-import io.holdfast.core.FeatureMissingException;
 import io.holdfast.core.NameSyntax;
 import io.holdfast.core.Result;
 import io.holdfast.queue.NewMessage;
@@ -62,19 +58,16 @@ public final class ScheduleOperations {
 
     private final ShardRouter shardRouter;
     private final WallClock clock;
-    private final FeatureLevel featureLevel;
     private final CatalogQuotas quotas;
     private final int bodyMax;
 
     ScheduleOperations(
             ShardRouter shardRouter,
             WallClock clock,
-            FeatureLevel featureLevel,
             CatalogQuotas quotas,
             QueueProperties properties) {
         this.shardRouter = shardRouter;
         this.clock = clock;
-        this.featureLevel = featureLevel;
         this.quotas = quotas;
         bodyMax = (int) properties.bodyMax().toBytes();
     }
@@ -168,7 +161,7 @@ public final class ScheduleOperations {
 
     /** The schedules of all queues, by the name of the queue. */
     public SortedMap<String, List<ScheduleRow>> all() {
-        return scan(shardRouter.groups(), this::read);
+        return scan(shardRouter.groups(), ScheduleOperations::read);
     }
 
     static SortedMap<String, List<ScheduleRow>> scan(
@@ -188,29 +181,19 @@ public final class ScheduleOperations {
         return byQueue;
     }
 
-    /** Nodes of earlier versions cannot decode the query, and no schedule exists while there is such a node. */
-    private SchedulePage read(DataGroup group, ListSchedules query) {
-        if (featureLevel.agreed() >= FeatureBound.SCHEDULES || group.isHere()) {
-            var page = group.ask(query);
-            long bytes = page.rows().stream().mapToLong(ScheduleRow::heapBytes).sum();
-            RequestMemory.current().reserve(Envelope.RESPONSE_COPIES * bytes);
-            return page;
-        }
-        if (featureLevel.isPending()) {
-            throw new NoLeaderException("this node has not confirmed the cluster's feature level; use another node");
-        }
-        return new SchedulePage(List.of(), null);
+    private static SchedulePage read(DataGroup group, ListSchedules query) {
+        var page = group.ask(query);
+        long bytes = page.rows().stream().mapToLong(ScheduleRow::heapBytes).sum();
+        RequestMemory.current().reserve(Envelope.RESPONSE_COPIES * bytes);
+        return page;
     }
 
     /**
-     * Checks that the cluster, and a queue with these settings, can have the schedule.
+     * Checks that a queue with these settings can have the schedule.
      *
      * @param stored finds the schedule that the definition replaces, which may keep an ambiguous expression
      */
     public void check(QueueSettings settings, ScheduleDefinition definition, Supplier<Optional<ScheduleRow>> stored) {
-        if (featureLevel.agreed() < FeatureBound.SCHEDULES) {
-            throw new FeatureMissingException("schedules are accepted once every node runs this version");
-        }
         ScheduleProblems.requireSupport(settings);
         RequestInput.valid(() -> settings.checkPriority(definition.message()));
         var cron = definition.timing().cron();

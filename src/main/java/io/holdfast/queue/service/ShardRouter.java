@@ -9,7 +9,6 @@ import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.cluster.DataGroups;
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.NoLeaderException;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Request;
 import io.holdfast.placement.HashSlots;
 import io.holdfast.placement.SlotTable;
@@ -316,9 +315,6 @@ public final class ShardRouter {
             var query = new QueueQuery.OldestBlocked(shard, after);
             var page = group.askLocal(query);
             if (page == null) {
-                if (!supports(FeatureBound.TOPOLOGY)) {
-                    break;
-                }
                 page = group.ask(query);
             }
             oldest = Math.max(oldest, page.millis());

@@ -3,7 +3,6 @@ package io.holdfast.queue.service;
 import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
 
 import io.holdfast.cluster.CoordinationGroup;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.PublishCommand;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueResult.Acceptance;
@@ -121,9 +120,7 @@ public final class TopicPublisher {
         var required = matching.stream()
                 .filter(queue -> !Objects.requireNonNull(queue.subscription()).skips())
                 .toList();
-        long perCopy = shardRouter.supports(FeatureBound.ISOLATION)
-                ? QueueLimits.COPY_BYTES_MAX / Math.max(1, required.size())
-                : QueueLimits.LEVEL_6_COPY_BYTES_MAX / Math.max(1, matching.size());
+        long perCopy = QueueLimits.COPY_BYTES_MAX / Math.max(1, required.size());
         return required.stream().mapToLong(QueueSettings::bytesMax).reduce(perCopy, Math::min);
     }
 

@@ -1,6 +1,5 @@
 package io.holdfast.queue.shard;
 
-import static io.holdfast.core.FeatureBound.RECLAMATION;
 
 import io.holdfast.queue.DeliveryRate;
 import io.holdfast.queue.MessageState;
@@ -43,11 +42,7 @@ final class DeliveryOutlook {
         return new Availability(true, claimable, remaining(recheck));
     }
 
-    @Nullable
     Flow flow() {
-        if (!state.follows(RECLAMATION)) {
-            return null;
-        }
         int receivable = Math.min(state.room(), state.ungrouped + state.groups.places);
         return new Flow(
                 (long) state.inFlight.size() + receivable, throttledGroups(), state.deduplication.size(), ofShard());
@@ -60,7 +55,7 @@ final class DeliveryOutlook {
     /** Why no message can be received; null if the shard is open. */
     @Nullable
     Waiting ofShard() {
-        if (!state.follows(RECLAMATION) || state.isOpen()) {
+        if (state.isOpen()) {
             return null;
         }
         if (state.receivePause.active()) {
@@ -77,7 +72,7 @@ final class DeliveryOutlook {
         if (row != MessageSlab.NONE && state.runs.isHeld(row)) {
             return new Waiting(WaitReason.SCHEDULE_OVERLAP, 0);
         }
-        if (!state.follows(RECLAMATION) || row == MessageSlab.NONE || state.slab.state(row) != MessageState.READY) {
+        if (row == MessageSlab.NONE || state.slab.state(row) != MessageState.READY) {
             return null;
         }
         var group = state.groups.of(row);

@@ -1,6 +1,5 @@
 package io.holdfast.queue.shard;
 
-import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueQuery;
 import io.holdfast.queue.QueueQueryResult.BlockedAge;
@@ -112,7 +111,6 @@ final class GroupQueries {
         if (group == null) {
             return GroupView.empty(name, sendingPaused, receivingPaused);
         }
-        boolean hasDetails = state.follows(FeatureBound.ISOLATION);
         return new GroupView(
                 name,
                 group.ready(),
@@ -120,8 +118,8 @@ final class GroupQueries {
                 group.delayed(),
                 !group.waiting && (group.alive() > 0 || sendingPaused || receivingPaused),
                 new DeliveryOutlook(state, now).ofMessage(group.firstReady()),
-                hasDetails ? group.members - group.alive() : 0,
-                hasDetails ? now - Math.min(now, group.readySince()) : 0,
+                group.members - group.alive(),
+                now - Math.min(now, group.readySince()),
                 sendingPaused,
                 receivingPaused);
     }

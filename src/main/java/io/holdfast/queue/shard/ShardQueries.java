@@ -1,7 +1,5 @@
 package io.holdfast.queue.shard;
 
-import static io.holdfast.core.FeatureBound.ISOLATION;
-import static io.holdfast.core.FeatureBound.SCHEDULE_RUNS;
 
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.QueueLimits;
@@ -67,7 +65,6 @@ final class ShardQueries {
         int blockedGroups = state.groups.alive - state.groups.turns.size();
         long pauseEndsMillis = outlook.remaining(state.pauseEnds());
         var redrive = state.redrive == null ? null : state.redrive.view();
-        boolean hasRuns = state.follows(SCHEDULE_RUNS);
         return new ShardView(
                 /* exists= */ true,
                 state.birth,
@@ -88,11 +85,11 @@ final class ShardQueries {
                 state.shardCounters.counts(),
                 state.lastRedrive,
                 outlook.flow(),
-                state.follows(ISOLATION) && isFull(),
+                isFull(),
                 /* pausedGroups= */ state.groupPauses.size(),
-                hasRuns ? state.groups.full : 0,
-                hasRuns ? state.schedules : 0,
-                hasRuns ? state.skippingSchedules : 0);
+                state.groups.full,
+                state.schedules,
+                state.skippingSchedules);
     }
 
     /**

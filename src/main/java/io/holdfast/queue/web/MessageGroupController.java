@@ -1,7 +1,5 @@
 package io.holdfast.queue.web;
 
-import io.holdfast.core.FeatureBound;
-import io.holdfast.core.FeatureMissingException;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueQuery.Groups;
 import io.holdfast.queue.QueueQuery.Groups.Selection;
@@ -101,9 +99,6 @@ class MessageGroupController {
         if (paused) {
             throw ProblemException.badRequest("\"paused\" and \"full\" are mutually exclusive; send one of them");
         }
-        if (!shardRouter.supports(FeatureBound.SCHEDULE_RUNS)) {
-            throw new FeatureMissingException("\"full\" is accepted once every node runs this version");
-        }
         return Selection.FULL;
     }
 
@@ -153,11 +148,7 @@ class MessageGroupController {
     }
 
     private GroupViews ask(QueueDefinition queue, Groups query) {
-        var group = shardRouter.groupOf(queue, query.shard());
-        if (query.selection() != Selection.ALL && !group.isHere() && !shardRouter.supports(FeatureBound.ISOLATION)) {
-            throw new FeatureMissingException("\"sort\" and \"paused\" are accepted once every node runs this version");
-        }
-        return group.ask(query);
+        return shardRouter.groupOf(queue, query.shard()).ask(query);
     }
 
     private static GroupView view(QueueDefinition queue, int shard, QueueQueryResult.GroupView group) {

@@ -1,11 +1,9 @@
 package io.holdfast.queue.web;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.QueueCommand.Pause;
 import io.holdfast.queue.QueueCommand.Pause.Directions;
-import io.holdfast.queue.QueueQuery.OfShard;
 import io.holdfast.queue.QueueResult;
 import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.Shard;
@@ -129,7 +127,7 @@ class QueueAdminController {
                     : this;
         }
 
-        Pause parse(Shard shard, Directions directions) {
+        Pause parse(Shard shard) {
             long millis = Durations.millis("for", time, 0);
             if (time != null && millis == 0) {
                 throw ProblemException.badRequest("\"for\" must be longer than 0; omit it to pause until resumed");
@@ -139,7 +137,7 @@ class QueueAdminController {
                     Boolean.TRUE.equals(send),
                     Boolean.TRUE.equals(receive),
                     millis,
-                    directions,
+                    directions(),
                     SendOptions.group(group)));
         }
     }
@@ -209,10 +207,9 @@ class QueueAdminController {
 
     private PauseView paused(QueueDefinition queue, PauseRequest asked, DataGroupMutation mutation) {
         mutation.check();
-        var directions = directions(queue, asked);
         var group = SendOptions.group(asked.group());
         var commands = ShardRouter.ofGroup(queue, group).stream()
-                .map(shard -> asked.parse(shard, directions))
+                .map(shard -> asked.parse(shard))
                 .toList();
         var dataGroupReplies = shardRouter.each(
                 commands,
@@ -226,16 +223,5 @@ class QueueAdminController {
             mutation.replayed();
         }
         return new PauseView(queue.queue().value(), group, first.sending(), first.receiving());
-    }
-
-    /** During an upgrade, the older command that sets both directions is used if it has the same effect. */
-    private Directions directions(QueueDefinition queue, PauseRequest asked) {
-        var directions = asked.directions();
-        if (directions == Directions.BOTH || shardRouter.supports(FeatureBound.RECLAMATION)) {
-            return directions;
-        }
-        var view = shardRouter.ask(queue, new OfShard(ShardRouter.of(queue, 0)));
-        boolean isOtherPaused = directions == Directions.SENDING ? view.receivingPaused() : view.sendingPaused();
-        return isOtherPaused ? directions : Directions.BOTH;
     }
 }

@@ -3,7 +3,6 @@ package io.holdfast.queue.web;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.NodeChannels;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.catalog.QueueCatalogPrimitive;
 import io.holdfast.queue.catalog.QueueDefinition;
 import io.holdfast.queue.service.ShardFigures;
@@ -52,7 +51,7 @@ final class QueueRanker {
         this.coordinationGroup = coordinationGroup;
         this.shardRouter = shardRouter;
         query = queries.register(
-                NodeChannels.Channel.QUEUE_RANKING, FeatureBound.ISOLATION, LocalValues.class, this::answer);
+                NodeChannels.Channel.QUEUE_RANKING, LocalValues.class, this::answer);
     }
 
     Measurement measure(List<QueueDefinition> queues, QueueStatistic statistic) {

@@ -1,6 +1,5 @@
 package io.holdfast.queue.web;
 
-import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.QueueCommand.CancelRedrive;
 import io.holdfast.queue.QueueCommand.Redrive;
 import io.holdfast.queue.QueueLimits;
@@ -161,9 +160,7 @@ class RedriveController {
                     "\"reason\" and \"group\" must not be empty; omit both to redrive all dead letters");
         }
         var group = SendOptions.group(asked.group());
-        return RequestInput.valid(() -> shardRouter.supports(FeatureBound.REVISED_RULES)
-                ? new Redrive(shard, task, group, asked.reason(), all, shards)
-                : new Redrive(shard, task, group, asked.reason(), Math.ceilDiv(all, shards)));
+        return RequestInput.valid(() -> new Redrive(shard, task, group, asked.reason(), all, shards));
     }
 
     /** The running tasks and their progress in each shard; at most one, unless two started at the same time. */

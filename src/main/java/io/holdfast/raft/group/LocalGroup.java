@@ -10,7 +10,6 @@ import io.holdfast.cluster.ProposalGate;
 import io.holdfast.cluster.TermConfirmation;
 import io.holdfast.cluster.TrustLevel;
 import io.holdfast.cluster.TrustLevel.Duty;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
 import io.holdfast.raft.config.ConsensusProperties;
@@ -102,7 +101,7 @@ public final class LocalGroup implements AutoCloseable {
                 name,
                 dependencies.peerClients(),
                 timeout.toMillis(),
-                () -> dependencies.codec().isReadableEverywhere(FeatureBound.TOPOLOGY) ? ownTermConfirmation() : null);
+                this::ownTermConfirmation);
         this.reads = new ReadFreshness(this, readIndex, dependencies.links(), timeout);
         this.leaderTasks = new LeaderTasks(state, new LeaderClock(System::nanoTime), new LeaderTasks.Lead() {
             @Override

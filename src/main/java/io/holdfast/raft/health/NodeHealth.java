@@ -2,12 +2,10 @@ package io.holdfast.raft.health;
 
 import io.holdfast.cluster.AuditStatus;
 import io.holdfast.cluster.ClusterNode;
-import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.NodeProbe;
 import io.holdfast.cluster.RequestOutcomes;
 import io.holdfast.cluster.Symptom.Cause;
 import io.holdfast.concurrent.PlatformThreads;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.diagnosis.Finding;
 import io.holdfast.raft.config.HealthProperties.ImpairmentAction;
 import io.holdfast.raft.group.LocalGroup;
@@ -55,7 +53,6 @@ public final class NodeHealth {
     private final RoundTrips roundTrips;
     private final LocalNode local;
     private final LinkSurvey links;
-    private final FeatureLevel features;
     private final NodeRegistry nodeRegistry;
     private final SuccessorSelection successors;
     private final LeadershipTransfer transfer;
@@ -82,7 +79,6 @@ public final class NodeHealth {
             RoundTrips roundTrips,
             LocalNode local,
             LinkSurvey links,
-            FeatureLevel features,
             NodeRegistry nodeRegistry,
             SuccessorSelection successors,
             LeadershipTransfer transfer,
@@ -92,7 +88,6 @@ public final class NodeHealth {
         this.roundTrips = roundTrips;
         this.local = local;
         this.links = links;
-        this.features = features;
         this.nodeRegistry = nodeRegistry;
         this.successors = successors;
         this.transfer = transfer;
@@ -115,14 +110,10 @@ public final class NodeHealth {
         var ratis = local.server();
         if (measuring != null && ratis != null) {
             var running = links.reports(nowMillis);
-            measuring.sample(links.serviceReports().values(), ratis.hasLostThread(), features.agreed(), nowMillis);
+            measuring.sample(links.serviceReports().values(), ratis.hasLostThread(), nowMillis);
             measuring.probe(probeTargets(running), running.getFirst().unreached());
-            publish(measuring.report());
+            links.publish(measuring.report());
         }
-    }
-
-    private void publish(ServiceReport own) {
-        links.publish(features.agreed() >= FeatureBound.SERVICE_REPORTS ? own : null);
     }
 
     /** Called four times a second by one thread, with a monotonic time. */
@@ -139,7 +130,7 @@ public final class NodeHealth {
         var groups = local.groups();
         measuring.check(groups, elapsedMillis, stepMillis);
         var own = measuring.report();
-        publish(own);
+        links.publish(own);
         var all = links.serviceReports();
         all.put(self, own);
         rememberExits(all.keySet());

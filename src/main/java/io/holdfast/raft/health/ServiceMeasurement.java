@@ -4,7 +4,6 @@ import com.sun.management.OperatingSystemMXBean;
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.concurrent.PlatformThreads;
 import io.holdfast.concurrent.Saturation;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.peer.LinkReport;
 import io.holdfast.raft.peer.PeerDirectory;
@@ -95,7 +94,7 @@ final class ServiceMeasurement {
     }
 
     /** Takes the samples of this node that are due in each round. */
-    void sample(Collection<ServiceReport> others, boolean hasLostThread, int featureLevel, long nowMillis) {
+    void sample(Collection<ServiceReport> others, boolean hasLostThread, long nowMillis) {
         if (PlatformThreads.areExhausted()) {
             threads = Threads.EXHAUSTED;
         } else {
@@ -105,9 +104,7 @@ final class ServiceMeasurement {
         var servedElsewhere = new HashSet<String>();
         others.forEach(other -> servedElsewhere.addAll(other.servedKinds()));
         var own = sensors.outcomes().take();
-        if (featureLevel >= FeatureBound.REQUEST_REPORTS) {
-            requests = new Requests(own.served(), comparison.round(own, servedElsewhere));
-        }
+        requests = new Requests(own.served(), comparison.round(own, servedElsewhere));
     }
 
     /** @param unreached the nodes that answer no pings, which the rule for blocked links handles */

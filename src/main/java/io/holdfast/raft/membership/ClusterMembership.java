@@ -129,7 +129,7 @@ public record ClusterMembership(
                 dataGroups,
                 task -> Thread.ofVirtual().name("membership").start(task));
         var leaderLoad =
-                new LeaderLoadMonitor(directory.self().node(), registry, hints, detector::isAlive, features, load);
+                new LeaderLoadMonitor(directory.self().node(), registry, hints, detector::isAlive, load);
         var memberships = new DataGroupMemberships(threads);
         var statuses = new NodeStatuses(directory, registry, detector, greetings, links, voters);
 

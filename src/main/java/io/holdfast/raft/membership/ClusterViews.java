@@ -3,7 +3,6 @@ package io.holdfast.raft.membership;
 import io.holdfast.cluster.ClusterView;
 import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.cluster.RaftRole;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalNode;
 import io.holdfast.raft.group.NodeRegistry;
@@ -53,16 +52,15 @@ public record ClusterViews(
 
     /**
      * Completes the status of a group, whether this node has a replica of it or not. The coordination group is not
-     * ready while it is undecided which features the cluster may use: until then, names may be refused that were
-     * accepted before.
+     * ready below the feature level of the latest release, or while it is undecided whether a higher one still holds.
      */
     private RaftGroupView placed(RaftGroupView seen) {
         if (LocalGroups.numberOf(seen.group()) < 0 && metadataCopy.isInUse()) {
             return RemoteGroupViews.coordination(metadataCopy, setup.members())
-                    .readyIf(features.agreed() >= FeatureBound.TOPOLOGY);
+                    .readyIf(!features.isBelowRelease());
         }
         return LocalGroups.numberOf(seen.group()) < 0
-                ? seen.readyIf(!features.isUndecided())
+                ? seen.readyIf(!features.isBelowRelease() && !features.isUndecided())
                 : RemoteGroupViews.of(seen, setup.members(), nodeRegistry, leaderHints);
     }
 

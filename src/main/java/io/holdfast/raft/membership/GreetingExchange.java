@@ -41,7 +41,7 @@ public final class GreetingExchange {
     private static final long PROBE_MILLIS = 1_500;
 
     private static final String OUTDATED =
-            "runs a version below feature level 8. Stop all nodes, and start them with this version";
+            "runs a version below feature level " + FeatureBound.RELEASED + ". Stop all nodes, and start them with this version";
 
     private static final Logger LOG = LoggerFactory.getLogger(GreetingExchange.class);
 
@@ -230,9 +230,7 @@ public final class GreetingExchange {
         private CompletableFuture<Boolean> greet(String address) {
             return send(address, own, TIMEOUT_MILLIS)
                     .thenAccept(response -> onResponse(address, response))
-                    .exceptionallyCompose(failure -> isAtStart && PeerClients.isUnknownRequest(failure)
-                            ? refuseIfOutdated(address)
-                            : CompletableFuture.failedFuture(failure))
+                    .runAfterBoth(isAtStart ? refuseIfOutdated(address) : CompletableFuture.completedFuture(null), () -> {})
                     .handle((_, failure) -> {
                         if (failure != null) {
                             LOG.debug("the greeting of {} has failed: {}", address, failure.toString());
@@ -277,7 +275,7 @@ public final class GreetingExchange {
                 .ask(address, new PeerRequest.Features(), TIMEOUT_MILLIS)
                 .thenAccept(response -> {
                     if (response instanceof PeerResponse.Features theirs
-                            && theirs.level() < FeatureBound.LINK_REPORTS) {
+                            && theirs.level() < FeatureBound.RELEASED) {
                         local.refuse(theirs.node() + " at " + address + ' ' + OUTDATED);
                     }
                 });

@@ -1,9 +1,8 @@
 package io.holdfast.raft.membership;
 
 import io.holdfast.cluster.ClusterException;
-import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.GroupRates;
-import io.holdfast.core.FeatureBound;
+import io.holdfast.core.FeatureMissingException;
 import io.holdfast.nodes.NodeCommand.PreferLeader;
 import io.holdfast.nodes.NodeResult;
 import io.holdfast.placement.LeaderLoads;
@@ -31,7 +30,6 @@ public final class LeaderLoadMonitor {
     private final NodeRegistry nodeRegistry;
     private final LeaderHints leaderHints;
     private final Predicate<String> isAlive;
-    private final FeatureLevel featureLevel;
     private final GroupRates groupRates;
     private final LeaderLoads loads = new LeaderLoads();
 
@@ -41,13 +39,11 @@ public final class LeaderLoadMonitor {
             NodeRegistry nodeRegistry,
             LeaderHints leaderHints,
             Predicate<String> isAlive,
-            FeatureLevel featureLevel,
             GroupRates groupRates) {
         this.self = self;
         this.nodeRegistry = nodeRegistry;
         this.leaderHints = leaderHints;
         this.isAlive = isAlive;
-        this.featureLevel = featureLevel;
         this.groupRates = groupRates;
     }
 
@@ -58,8 +54,7 @@ public final class LeaderLoadMonitor {
      */
     public void tick(List<LocalGroup> groups, long nowMillis) {
         if (!nodeRegistry.hasRegistry()
-                || !groups.getFirst().leads()
-                || featureLevel.agreed() < FeatureBound.TOPOLOGY) {
+                || !groups.getFirst().leads()) {
             loads.reset();
             return;
         }
@@ -115,7 +110,7 @@ public final class LeaderLoadMonitor {
                     instanceof NodeResult.Recorded) {
                 LOG.info("group={} is to be led by {}, to even out the load", group, node);
             }
-        } catch (ClusterException e) {
+        } catch (ClusterException | FeatureMissingException e) {
             LOG.info("group={} could not be given another preferred leader: {}", group, e.getMessage());
         }
     }

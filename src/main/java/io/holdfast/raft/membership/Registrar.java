@@ -1,7 +1,6 @@
 package io.holdfast.raft.membership;
 
 import io.holdfast.cluster.PeerState;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.nodes.NodeCommand;
 import io.holdfast.nodes.NodeCommand.Enlist;
 import io.holdfast.nodes.NodeCommand.Locate;
@@ -41,7 +40,7 @@ public final class Registrar {
         if (!coordination.leads()) {
             return new PeerResponse.Declined(AdmissionRequests.NOT_LEADER);
         }
-        if (features.agreed() < FeatureBound.TOPOLOGY) {
+        if (features.isBelowRelease()) {
             return new PeerResponse.Declined("labels and roles take effect when all nodes have been upgraded");
         }
         var member = asked.member();

@@ -36,7 +36,7 @@ public final class PeerMessages {
             PeerResponse.Pong.class,
             PeerRequest.Announce.class,
             PeerResponse.Noted.class,
-            PeerRequest.AskCapacity.class,
+            Retired.class,
             PeerResponse.Capacity.class,
             PeerRequest.Features.class,
             PeerResponse.Features.class,

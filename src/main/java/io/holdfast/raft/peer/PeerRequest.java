@@ -88,9 +88,6 @@ public sealed interface PeerRequest {
     /** Asks whether the node is running, and which leaders it knows. */
     record Ping() implements PeerRequest {}
 
-    /** Asks how much more data the node can hold; exchanged only with nodes of feature level 8. */
-    record AskCapacity() implements PeerRequest {}
-
     /** Asks the leader of the coordination group to register this member in the node registry. */
     record Announce(Enlist member) implements PeerRequest {}
 

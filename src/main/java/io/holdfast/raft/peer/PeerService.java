@@ -108,8 +108,7 @@ public final class PeerService {
         return request == null
                 || request instanceof PeerRequest.TermOf
                 || request instanceof PeerRequest.Heartbeat
-                || request instanceof PeerRequest.Ping
-                || request instanceof PeerRequest.AskCapacity;
+                || request instanceof PeerRequest.Ping;
     }
 
     private @Nullable PeerRequest read(PeerFrame frame) {

@@ -6,6 +6,7 @@ import io.holdfast.core.FeatureBound;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,18 +20,19 @@ import org.slf4j.LoggerFactory;
  * Finds the highest feature level that every node of the cluster supports, by polling the nodes until all support this
  * version's level.
  *
- * <p>The result is recorded on disk, and checked again after each start, because nodes may have been downgraded
- * meanwhile. After a restart, the stored level is assumed for nodes that are down, unless a reachable node reports a
- * lower one. A node that joins need not ask all others if one of them already knows the result. An edge node
- * that is down is not awaited, because it reads no log.
+ * <p>The result is recorded on disk. The level of the latest release is final, because no rollback goes further. A
+ * higher one is checked again after each start, because nodes may have been downgraded meanwhile; it is assumed for
+ * nodes that are down, unless a reachable node reports a lower one. A node that joins need not ask all others if one of
+ * them already knows the result. An edge node that is down is not awaited, because it reads no log.
  *
- * <p>No level can be assumed for a member that is down, although running peers below level 8 are refused. A member of
- * level 7 that returns can decode many entries of level 8. It would apply them by its own rules, and diverge while ready.
+ * <p>With older data, no level can be assumed for a member that is down, although running peers below the latest
+ * release are refused. If it returned with its old version, it could decode many newer entries, would apply them by its
+ * own rules, and would diverge while ready.
  */
 public final class UpgradeAgreement implements FeatureLevel {
 
     /**
-     * Reported as the agreed level until the node has confirmed its stored level and knows all nodes. A node with a
+     * Reported as the agreed level until the node has confirmed its stored level and polled all nodes. A node with a
      * replaced disk has no information about the others.
      */
     static final int UNDECIDED = 0;
@@ -79,6 +81,15 @@ public final class UpgradeAgreement implements FeatureLevel {
         this.peerClients = peerClients;
         this.file = dataDir.resolve(FILE);
         this.recorded = readRecord();
+        if (recorded >= FeatureBound.RELEASED) {
+            confirmed.set(FeatureBound.RELEASED);
+        }
+    }
+
+    /** Called for a cluster that is being founded or restored, none of whose members can have run an older version. */
+    public void onFounded() {
+        confirmed.accumulateAndGet(FeatureBound.RELEASED, Math::max);
+        record(Math.max(recorded, FeatureBound.RELEASED));
     }
 
     private int readRecord() {
@@ -110,7 +121,15 @@ public final class UpgradeAgreement implements FeatureLevel {
 
     /** The agreed level as this node reports it to others; {@link #UNDECIDED} until it is confirmed. */
     public int reported() {
-        return agreed() < FeatureBound.CURRENT && (isUndecided() || !complete) ? UNDECIDED : agreed();
+        return isPending() || (agreed() < FeatureBound.CURRENT && !complete) ? UNDECIDED : agreed();
+    }
+
+    @Override
+    public List<String> unconfirmedNodes() {
+        return peerDirectory.others().stream()
+                .filter(other -> levelOf(other, answers.get(other.node())) < FeatureBound.RELEASED)
+                .map(ClusterNode::node)
+                .toList();
     }
 
     /**
@@ -136,7 +155,7 @@ public final class UpgradeAgreement implements FeatureLevel {
                     .min()
                     .orElse(FeatureBound.CURRENT));
         }
-        if (agreed() > FeatureBound.FIRST
+        if (heard.values().stream().anyMatch(answer -> answer.agreed() >= FeatureBound.RELEASED)
                 || (isComplete
                         && others.stream().allMatch(other -> heard.containsKey(other.node()) || isDown(other)))) {
             hasPolled = true;
@@ -224,11 +243,10 @@ public final class UpgradeAgreement implements FeatureLevel {
      * Whether the node at this address supports the feature level that other nodes may use. Blocks until it responds.
      */
     public boolean mayJoin(String address) {
-        int required = recorded;
-        return required == FeatureBound.FIRST
-                || peerClients
-                        .ask(address, new PeerRequest.Features(), TIMEOUT_MILLIS)
-                        .handle((answer, _) -> answer instanceof PeerResponse.Features said && said.level() >= required)
-                        .join();
+        int required = Math.max(recorded, FeatureBound.RELEASED);
+        return peerClients
+                .ask(address, new PeerRequest.Features(), TIMEOUT_MILLIS)
+                .handle((answer, _) -> answer instanceof PeerResponse.Features said && said.level() >= required)
+                .join();
     }
 }

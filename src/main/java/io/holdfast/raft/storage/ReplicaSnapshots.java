@@ -100,16 +100,11 @@ public final class ReplicaSnapshots {
     /** Captures the heap state of a replica. It is not encoded yet, because applying entries is blocked meanwhile. */
     public Capture capture(Replica replica, TermIndex at) {
         var sections = sectionsOf(replica);
-        var hash = runningHash.save();
-        if (hash != null) {
-            sections.add(new Capture.Section(RunningHash.SECTION, RunningHash.SECTION_VERSION));
-            sections.getLast().put(hash);
-        }
-        if (codec.isReadableEverywhere(FeatureBound.REVISED_RULES)) {
-            var event = lastEvent.get();
-            sections.add(new Capture.Section(LAST_EVENT_SECTION, 1));
-            sections.getLast().put(new LastEvent(event.index(), event.place()));
-        }
+        sections.add(new Capture.Section(RunningHash.SECTION, RunningHash.SECTION_VERSION));
+        sections.getLast().put(runningHash.save());
+        var event = lastEvent.get();
+        sections.add(new Capture.Section(LAST_EVENT_SECTION, 1));
+        sections.getLast().put(new LastEvent(event.index(), event.place()));
         return new Capture(header(replica, at), sections);
     }
 

@@ -57,9 +57,6 @@ public final class RunningHash {
     private long newest = -1;
     private long checkedMillis;
 
-    /** Whether the log or a snapshot has shown that every node can read the section. */
-    private boolean isKnownToAll;
-
     RunningHash(Codec codec) {
         this.codec = codec;
     }
@@ -92,7 +89,6 @@ public final class RunningHash {
     /** Records that the last entry has started a full check. */
     public synchronized void checked(long clusterMillis, boolean restart) {
         checkedMillis = clusterMillis;
-        isKnownToAll = true;
         if (restart) {
             begin(newest, new Saved(VERSION, newest, 0, 0, clusterMillis));
         }
@@ -100,7 +96,6 @@ public final class RunningHash {
 
     /** Resumes from the hash stored in a snapshot, or starts a new hash if the snapshot has none of this version. */
     synchronized void load(SnapshotHeader header, @Nullable Saved saved) {
-        isKnownToAll |= saved != null;
         var fresh = new Saved(VERSION, header.index(), 0, 0, header.millis());
         begin(header.index(), saved != null && saved.version() == VERSION ? saved : fresh);
     }
@@ -114,12 +109,10 @@ public final class RunningHash {
         history.put(slot(index), current);
     }
 
-    /** The row to store in a snapshot; null until all nodes are known to support it. */
-    synchronized @Nullable Saved save() {
+    /** The row to store in a snapshot. */
+    synchronized Saved save() {
         var bytes = ByteBuffer.wrap(current);
-        return isKnownToAll || codec.isReadableEverywhere(FeatureBound.VERIFICATION)
-                ? new Saved(VERSION, origin, bytes.getLong(), bytes.getLong(), checkedMillis)
-                : null;
+        return new Saved(VERSION, origin, bytes.getLong(), bytes.getLong(), checkedMillis);
     }
 
     public synchronized Value newest() {

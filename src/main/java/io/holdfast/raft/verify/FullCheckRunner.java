@@ -1,9 +1,8 @@
 package io.holdfast.raft.verify;
 
 import io.holdfast.cluster.ClusterException;
-import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.concurrent.PlatformThreads;
-import io.holdfast.core.FeatureBound;
+import io.holdfast.core.FeatureMissingException;
 import io.holdfast.core.Request;
 import io.holdfast.raft.backup.BackupPace;
 import io.holdfast.raft.group.LocalGroup;
@@ -26,14 +25,12 @@ final class FullCheckRunner {
     private static final Logger LOG = LoggerFactory.getLogger(FullCheckRunner.class);
 
     private final long intervalMillis;
-    private final FeatureLevel featureLevel;
     private final Map<String, Long> proposedNanos = new HashMap<>();
     private final AtomicBoolean isHashing = new AtomicBoolean();
 
     /** @param interval zero if checks are not to be started periodically */
-    FullCheckRunner(Duration interval, FeatureLevel featureLevel) {
+    FullCheckRunner(Duration interval) {
         this.intervalMillis = interval.toMillis();
-        this.featureLevel = featureLevel;
     }
 
     /** Called several times a second by one thread; never blocks. */
@@ -66,7 +63,6 @@ final class FullCheckRunner {
         var group = replica.group();
         var proposed = proposedNanos.get(group.name());
         if (!group.takesRequests()
-                || featureLevel.agreed() < FeatureBound.VERIFICATION
                 || (proposed != null && System.nanoTime() - proposed < PAUSE_NANOS)) {
             return;
         }
@@ -88,7 +84,7 @@ final class FullCheckRunner {
     private static void propose(LocalGroup group, boolean restartsHash) {
         try {
             var unused = group.submit(Request.unkeyed(new SessionCommand.VerifyReplicas(restartsHash)));
-        } catch (ClusterException e) {
+        } catch (ClusterException | FeatureMissingException e) {
             LOG.debug("the full check of group={} could not be started and will be retried", group.name(), e);
         }
     }

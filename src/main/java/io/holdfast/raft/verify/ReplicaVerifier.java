@@ -1,7 +1,6 @@
 package io.holdfast.raft.verify;
 
 import io.holdfast.cluster.DataGroup;
-import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.ReplicaVerdict;
 import io.holdfast.cluster.ReplicaVerification;
 import io.holdfast.cluster.ReplicaVerification.NodeReport;
@@ -50,7 +49,6 @@ public final class ReplicaVerifier {
             LocalGroups groups,
             PeerClients peerClients,
             PeerVerdicts verdicts,
-            FeatureLevel features,
             LeadershipTransfer leadershipTransfer) {
         this.groups = groups;
         this.peerDirectory = setup.members();
@@ -59,7 +57,7 @@ public final class ReplicaVerifier {
         this.verdicts = verdicts;
         this.latest = new NodeReport(peerDirectory.self().node(), List.of(), List.of());
         boolean rebuilds = setup.verify().onDivergence() == VerifyProperties.DivergenceAction.REBUILD;
-        this.fullChecks = new FullCheckRunner(setup.verify().interval(), features);
+        this.fullChecks = new FullCheckRunner(setup.verify().interval());
         this.containment = new Containment(data, leadershipTransfer);
         this.rebuild =
                 new RebuildDecision(rebuilds, quarantine, setup.runtime().clock(), containment, peerClients, this::own);

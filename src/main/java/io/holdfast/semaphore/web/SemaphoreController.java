@@ -248,7 +248,7 @@ class SemaphoreController {
             principal has created.""")
     SwitchedView delete(@PathVariable String name, CoordinationMutation mutation) {
         var semaphore = semaphore(name);
-        var creator = quotas.creatorToDelete("semaphore", name);
+        var creator = CatalogQuotas.creatorToDelete("semaphore", name);
         var command = creator == null ? new Delete(semaphore) : new DeleteOwn(semaphore, creator);
         return switched(semaphore, command, mutation);
     }

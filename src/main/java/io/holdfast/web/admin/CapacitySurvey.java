@@ -2,7 +2,6 @@ package io.holdfast.web.admin;
 
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.NodeChannels;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.web.NodeQueries;
 import java.time.Duration;
 import java.util.Comparator;
@@ -22,7 +21,6 @@ final class CapacitySurvey {
         this.coordinationGroup = coordinationGroup;
         query = queries.register(
                 NodeChannels.Channel.CAPACITY,
-                FeatureBound.RECLAMATION,
                 CapacityView.class,
                 _ -> measure(usage, coordinationGroup.node()));
     }

@@ -14,7 +14,6 @@ import io.holdfast.cluster.SurveyFindings;
 import io.holdfast.core.Access;
 import io.holdfast.core.AccessRole;
 import io.holdfast.core.AccessRule;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.diagnosis.DiagnosisProperties;
 import io.holdfast.diagnosis.Finding;
 import io.holdfast.diagnosis.FindingCode;
@@ -46,7 +45,7 @@ final class ClusterDiagnosis {
     record Contribution(FindingDigest digest, boolean complete, Reply.@Nullable Answered figures) {}
 
     /**
-     * The fields of the caller's {@link Access}, and one that nodes of feature level 8 neither send nor read.
+     * The fields of the caller's {@link Access}, and one more.
      *
      * @param polled whether the result of the periodic examination suffices
      */
@@ -79,8 +78,6 @@ final class ClusterDiagnosis {
         onsets = new FindingOnsets(thresholds);
         query = queries.register(
                 NodeChannels.Channel.DIAGNOSIS,
-                // Every accepted peer answers. Without a leader, restarted nodes have agreed on no level.
-                FeatureBound.FIRST,
                 Contribution.class,
                 json -> contribute(JsonMapper.shared().readValue(json, Query.class)));
     }

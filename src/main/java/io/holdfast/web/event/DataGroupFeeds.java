@@ -2,10 +2,8 @@ package io.holdfast.web.event;
 
 import io.holdfast.cluster.DataGroups;
 import io.holdfast.cluster.EventFeed;
-import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.NodeMessenger;
-import io.holdfast.core.FeatureBound;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,15 +14,13 @@ final class DataGroupFeeds {
 
     private final DataGroups groups;
     private final NodeMessenger messenger;
-    private final FeatureLevel featureLevel;
     private final FeedCopy.Limits limits;
     private final Map<Integer, FeedCopy> copies = new HashMap<>();
     private boolean stopping;
 
-    DataGroupFeeds(DataGroups groups, NodeMessenger messenger, FeatureLevel featureLevel, FeedCopy.Limits limits) {
+    DataGroupFeeds(DataGroups groups, NodeMessenger messenger, FeedCopy.Limits limits) {
         this.groups = groups;
         this.messenger = messenger;
-        this.featureLevel = featureLevel;
         this.limits = limits;
     }
 
@@ -38,12 +34,6 @@ final class DataGroupFeeds {
         var local = group.events();
         if (local != null) {
             return () -> local;
-        }
-        if (featureLevel.agreed() < FeatureBound.TOPOLOGY) {
-            var leader = group.leader();
-            throw new NoLeaderException("this node has no replica of " + group.name()
-                    + ", and cannot copy its events until all nodes are upgraded; "
-                    + (leader == null ? "its leader is not known" : "ask " + leader.node() + ", which leads it"));
         }
         var copy = copyOf(number);
         // Otherwise, an id that the client got from another node could be taken for one of an earlier cluster.

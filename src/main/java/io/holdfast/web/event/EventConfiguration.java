@@ -2,7 +2,6 @@ package io.holdfast.web.event;
 
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.DataGroups;
-import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.LifecycleStep;
 import io.holdfast.cluster.NodeChannels;
 import io.holdfast.cluster.ShutdownPhases;
@@ -21,10 +20,10 @@ class EventConfiguration {
 
     @Bean
     DataGroupFeeds dataGroupFeeds(
-            NodeChannels channels, DataGroups groups, FeatureLevel featureLevel, EventReader reader) {
+            NodeChannels channels, DataGroups groups, EventReader reader) {
         var messenger = channels.channel(NodeChannels.Channel.EVENTS);
         messenger.receive(new FeedSource(groups, reader::form)::respond);
-        return new DataGroupFeeds(groups, messenger, featureLevel, FeedCopy.Limits.DEFAULT);
+        return new DataGroupFeeds(groups, messenger, FeedCopy.Limits.DEFAULT);
     }
 
     @Bean

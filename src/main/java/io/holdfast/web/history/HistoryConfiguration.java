@@ -1,14 +1,12 @@
 package io.holdfast.web.history;
 
 import io.holdfast.cluster.CoordinationGroup;
-import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.NodeChannels;
 import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.PeerState;
 import io.holdfast.concurrent.PeriodicScheduler;
 import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.concurrent.PeriodicWork;
-import io.holdfast.core.FeatureBound;
 import java.util.List;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -29,7 +27,6 @@ class HistoryConfiguration {
             PeriodicScheduler scheduler,
             NodeChannels channels,
             CoordinationGroup coordinationGroup,
-            FeatureLevel featureLevel,
             List<HistorySource> sources,
             SampleHistory history,
             HistoryProperties properties) {
@@ -37,7 +34,7 @@ class HistoryConfiguration {
         var collector = new SampleCollector(messenger, sources, history, System::nanoTime);
         messenger.receive(collector::respond);
         return scheduler.selfPaced(PeriodicWork.HISTORY, () -> {
-            if (coordinationGroup.leads() && featureLevel.agreed() >= FeatureBound.TOPOLOGY) {
+            if (coordinationGroup.leads()) {
                 collector.collect(reachableNodes(coordinationGroup));
             }
             return history.isEmpty() ? HistoryProperties.INTERVAL_MIN : properties.interval();

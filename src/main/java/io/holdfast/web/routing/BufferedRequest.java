@@ -33,8 +33,7 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
     private final long startedNanos = System.nanoTime();
     private IdempotencyKey key;
     private @Nullable Supplier<byte[]> canonicalBody;
-    private boolean canonicalPreferred;
-    private int level = FeatureBound.FIRST;
+    private int level = FeatureBound.RELEASED;
     private byte @Nullable [] canonicalBytes;
 
     BufferedRequest(HttpServletRequest request, byte[] body, IdempotencyKey key, @Nullable Guard guard) {
@@ -106,15 +105,9 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
         return Duration.ofNanos(System.nanoTime() - startedNanos);
     }
 
-    /**
-     * Sets the canonical form of the body, so that bodies with the same meaning have the same fingerprint.
-     *
-     * @param preferred whether {@link #fingerprint} covers this form; otherwise {@link #alternativeFingerprint} does,
-     *     because a retry may reach a node of feature level 1, which hashes the raw bytes
-     */
-    void fingerprintBy(Supplier<byte[]> canonical, boolean preferred) {
+    /** Sets the canonical form of the body, so that bodies with the same meaning have the same fingerprint. */
+    void fingerprintBy(Supplier<byte[]> canonical) {
         canonicalBody = canonical;
-        canonicalPreferred = preferred;
     }
 
     /**
@@ -123,7 +116,7 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
      * @param more other parts of the request that matter, such as headers
      */
     long fingerprint(String more) {
-        return fingerprint(more, canonicalPreferred && hasTwoForms() ? canonical() : body);
+        return fingerprint(more, hasTwoForms() ? canonical() : body);
     }
 
     /**
@@ -134,9 +127,9 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
         return canonicalBody != null && !key.isMinted();
     }
 
-    /** The fingerprint over the other form of the body, under which an earlier attempt may have been stored. */
+    /** The fingerprint over the raw bytes of the body, which data of feature level 1 has. */
     long alternativeFingerprint(String more) {
-        return fingerprint(more, canonicalPreferred ? body : canonical());
+        return fingerprint(more, body);
     }
 
     private byte[] canonical() {

@@ -1,7 +1,5 @@
 package io.holdfast.web.routing;
 
-import io.holdfast.cluster.FeatureLevel;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestMemory;
 import java.nio.ByteBuffer;
@@ -42,11 +40,9 @@ public final class JsonInput {
 
     private final JsonMapper mapper;
 
-    private final FeatureLevel nodes;
 
-    public JsonInput(JsonMapper mapper, FeatureLevel nodes) {
+    public JsonInput(JsonMapper mapper) {
         this.mapper = mapper;
-        this.nodes = nodes;
     }
 
     public ObjectReader readerFor(Class<?> type) {
@@ -111,7 +107,7 @@ public final class JsonInput {
     }
 
     private void fingerprintCanonicalForm(BufferedRequest bufferedRequest) {
-        bufferedRequest.fingerprintBy(() -> canonical(bufferedRequest.body()), nodes.agreed() >= FeatureBound.NAMES);
+        bufferedRequest.fingerprintBy(() -> canonical(bufferedRequest.body()));
     }
 
     public <T> T read(byte[] json, Class<T> type, RequestMemory memory) {

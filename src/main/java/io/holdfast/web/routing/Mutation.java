@@ -1,6 +1,5 @@
 package io.holdfast.web.routing;
 
-import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Rejection;
 import io.holdfast.core.Result;
 import io.holdfast.web.Api;
@@ -41,11 +40,6 @@ public abstract class Mutation {
         fingerprinted += more + '\n';
     }
 
-    /** Whether a {@link Result#isTemporary temporary} rejection is stored under its key, as it is during an upgrade. */
-    public final boolean storesTemporaryRejections() {
-        return bufferedRequest.level() < FeatureBound.RECLAMATION;
-    }
-
     /** Marks the response as a replay of an earlier one. */
     public final void replayed() {
         response.setHeader(Api.REPLAYED, "true");
@@ -63,7 +57,7 @@ public abstract class Mutation {
 
     /**
      * Submits with the request's fingerprint. If the key is reported as reused, tries the alternative fingerprint: an
-     * earlier attempt may have been stored while a node of feature level 1 was, or seemed to be, in the cluster.
+     * earlier attempt may have been stored at feature level 1.
      */
     private <R> R withFingerprint(LongFunction<R> submit, Function<R, Result> resultOf) {
         var reply = submit.apply(bufferedRequest.fingerprint(fingerprinted));

@@ -87,7 +87,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 
     @ExceptionHandler
     ResponseEntity<Object> upgrading(FeatureMissingException e, HttpServletRequest request) {
-        return Problem.of(ProblemType.UPGRADE_UNFINISHED, e.getMessage() + "; try again when all have been upgraded")
+        return Problem.of(ProblemType.UPGRADE_UNFINISHED, String.valueOf(e.getMessage()))
                 .retryAfterSeconds(1)
                 .answer(request.getRequestURI());
     }

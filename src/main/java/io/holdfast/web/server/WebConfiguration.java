@@ -217,8 +217,8 @@ class WebConfiguration {
     }
 
     @Bean
-    JsonInput jsonInput(JsonMapper mapper, FeatureLevel nodes) {
-        return new JsonInput(mapper, nodes);
+    JsonInput jsonInput(JsonMapper mapper) {
+        return new JsonInput(mapper);
     }
 
     @Bean

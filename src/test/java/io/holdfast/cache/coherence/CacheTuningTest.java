@@ -10,7 +10,6 @@ import io.holdfast.cache.CacheSettings.EvictionOrder;
 import io.holdfast.cache.ClientIdentity;
 import io.holdfast.cache.Freshness;
 import io.holdfast.cache.access.ReadResult;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
@@ -140,16 +139,6 @@ class CacheTuningTest {
     @Test
     void evictionByWriteOrderDisregardsUse() {
         writeHot(EvictionOrder.WRITTEN);
-
-        writeCold(ROOM + 2);
-
-        assertThat(value(far, "hot")).isEmpty();
-    }
-
-    @Test
-    void evictionFollowsTheWriteOrderDuringAnUpgrade() {
-        cluster.featureLevel = FeatureBound.NAMES;
-        writeHot(EvictionOrder.USE);
 
         writeCold(ROOM + 2);
 

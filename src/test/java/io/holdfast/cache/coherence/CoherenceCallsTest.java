@@ -7,7 +7,6 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import io.holdfast.cluster.NodeMessenger;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Payload;
 import java.io.IOException;
 import java.time.Duration;
@@ -21,7 +20,7 @@ class CoherenceCallsTest {
             new CoherenceMessage.MessageCodec().write(new CoherenceMessage.ListClients());
 
     private final NodeMessenger messenger = mock(NodeMessenger.class);
-    private final CoherenceCalls calls = new CoherenceCalls(messenger, () -> FeatureBound.CURRENT);
+    private final CoherenceCalls calls = new CoherenceCalls(messenger);
 
     private CoherenceMessage ask(CompletableFuture<Payload> answer) {
         when(messenger.ask(any(), any(), any())).thenReturn(answer);
@@ -51,12 +50,5 @@ class CoherenceCallsTest {
                 .hasMessageContaining("n2 cannot decode");
         assertThatThrownBy(() -> ask(CompletableFuture.completedFuture(unencodable)))
                 .hasMessageContaining("n2 cannot encode");
-    }
-
-    @Test
-    void codecErrorIsNotSentDuringAnUpgrade() {
-        var upgrading = new CoherenceCalls(messenger, () -> FeatureBound.NAMES);
-
-        assertThatThrownBy(() -> upgrading.answer(GARBAGE, request -> request)).hasMessageContaining("unknown message");
     }
 }

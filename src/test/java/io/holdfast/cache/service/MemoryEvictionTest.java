@@ -23,7 +23,6 @@ import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.cluster.StateMemory;
 import io.holdfast.core.Command;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.core.InMemoryKeyValueStore;
 import io.holdfast.core.Stamp;
 import io.holdfast.testing.Concurrent;
@@ -51,7 +50,6 @@ class MemoryEvictionTest {
         var memory = mock(StateMemory.class);
         when(group.leads()).thenReturn(true);
         when(group.askLocal(any())).then(call -> machine.query(call.getArgument(0), 0));
-        when(router.supports(FeatureBound.RECLAMATION)).thenReturn(true);
         when(router.groups()).thenReturn(List.of(0));
         when(router.group(0)).thenReturn(group);
         when(router.each(any(), any()))
@@ -135,15 +133,5 @@ class MemoryEvictionTest {
 
         assertThat(apply(new CacheCommand.Write(new CacheKey(cache, "k0"), ENTRY, Command.ANY_VERSION, lease)))
                 .isEqualTo(new CacheResult.Refused(CacheResult.Reason.FILL_VOID, 0));
-    }
-
-    @Test
-    void nothingIsEvictedDuringAnUpgrade() {
-        when(router.supports(FeatureBound.RECLAMATION)).thenReturn(false);
-        var cache = filled("large", EvictionOrder.USE, 15_000);
-
-        eviction.round();
-
-        assertThat(entries(cache)).isEqualTo(15_000);
     }
 }

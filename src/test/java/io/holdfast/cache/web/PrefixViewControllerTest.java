@@ -14,7 +14,6 @@ import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
 import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.ReplicaDataGroups;
-import io.holdfast.web.SwitchableFeatureLevel;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.Base64;
@@ -257,16 +256,6 @@ class PrefixViewControllerTest {
         assertThat(http.put(cache + "-new", "{\"eviction\":\"none\",\"backing\":\"redis\"}")
                         .status())
                 .isEqualTo(400);
-    }
-
-    @Test
-    void viewsWaitForTheUpgrade(@Autowired SwitchableFeatureLevel level) {
-        level.set(false);
-        try {
-            assertThat(http.get(view).code()).isEqualTo("upgrade-unfinished");
-        } finally {
-            level.set(true);
-        }
     }
 
     @Test

@@ -561,19 +561,6 @@ class MirrorTest {
     }
 
     @Test
-    void defaultsOfLaterSettingsAreOmitted() {
-        cluster.define(QueueSettings.DEFAULT);
-
-        cluster.mirror();
-
-        assertThat(JsonMapper.shared()
-                        .readTree(cluster.store.queues().get("jobs"))
-                        .path("settings")
-                        .size())
-                .isEqualTo(14);
-    }
-
-    @Test
     void deadLetterIsRemovedWhenItsRetentionEnds() {
         var settings = new QueueSettings(
                 1,

@@ -122,11 +122,11 @@ class ShardReconcilerTest {
 
     @Test
     void shardsFollowANewFeatureLevelAtTheNextTick() {
-        featureLevel.set(false);
+        featureLevel.set(FeatureBound.FIRST);
         define(2, 5);
         reconciler.tick();
         assertThat(marks()).hasSize(2).allMatch(mark -> mark.level() == FeatureBound.FIRST);
-        featureLevel.set(true);
+        featureLevel.set(FeatureBound.CURRENT);
 
         reconciler.tick();
 

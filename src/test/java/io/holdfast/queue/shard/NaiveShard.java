@@ -517,8 +517,7 @@ final class NaiveShard {
     }
 
     boolean isFull() {
-        return level >= ISOLATION
-                && (messages.size() >= share(settings.messagesMax())
+        return (messages.size() >= share(settings.messagesMax())
                         || bytes() + Math.max(1, refusedBytes) > share(settings.bytesMax()));
     }
 
@@ -1101,7 +1100,6 @@ final class NaiveShard {
         return receivingPaused ? 0 : Math.max(0, share(settings.inFlightMax()) - count(MessageState.IN_FLIGHT));
     }
 
-    @Nullable
     Flow flow() {
         var throttled = groupRates.keySet().stream()
                 .filter(this::isThrottled)
@@ -1109,15 +1107,12 @@ final class NaiveShard {
                 .filter(places -> places > 0)
                 .summaryStatistics();
         long runnable = count(MessageState.IN_FLIGHT) + Math.min(room(), claimable() + throttled.getSum());
-        return level >= RECLAMATION ? new Flow(runnable, throttled.getCount(), ids.size(), waiting(null)) : null;
+        return new Flow(runnable, throttled.getCount(), ids.size(), waiting(null));
     }
 
     /** @param ready null for the whole shard */
     @Nullable
     Waiting waiting(@Nullable Message ready) {
-        if (level < RECLAMATION) {
-            return null;
-        }
         if (receivingPaused) {
             return until(WaitReason.PAUSED, receivePauseEnds);
         }

@@ -547,7 +547,6 @@ final class QueueRun {
             boolean isAlive = counts.get(0) + counts.get(1) + counts.get(2) > 0;
             if (isAlive || counts.get(3) > 0) {
                 var heads = shard.heads(group);
-                boolean hasDetails = shard.level >= FeatureBound.ISOLATION;
                 views.add(new GroupView(
                         group,
                         counts.get(0),
@@ -556,8 +555,8 @@ final class QueueRun {
                         !shard.ring.contains(group)
                                 && (isAlive || shard.pausedGroups().anyMatch(group::equals)),
                         heads.isEmpty() ? null : shard.waiting(heads.getFirst()),
-                        hasDetails ? counts.get(3) : 0,
-                        hasDetails ? shard.longestWait(heads.stream()) : 0,
+                        counts.get(3),
+                        shard.longestWait(heads.stream()),
                         shard.groupSendPauses.containsKey(group),
                         shard.groupReceivePauses.containsKey(group)));
             }
@@ -570,13 +569,12 @@ final class QueueRun {
         long groups = views.stream()
                 .filter(view -> view.ready() + view.inFlight() + view.delayed() > 0)
                 .count();
-        boolean hasRuns = shard.level >= FeatureBound.SCHEDULE_RUNS;
         long limit = shard.settings.groupMessagesMax();
         var full = views.stream()
                 .filter(view ->
-                        hasRuns && limit > 0 && view.ready() + view.inFlight() + view.delayed() + view.dead() >= limit);
+                        limit > 0 && view.ready() + view.inFlight() + view.delayed() + view.dead() >= limit);
         var own = schedules.rows().stream()
-                .filter(row -> hasRuns && row.id().shard().equals(shard.shard))
+                .filter(row -> row.id().shard().equals(shard.shard))
                 .map(ScheduleRow::status)
                 .toList();
         return new ShardView(

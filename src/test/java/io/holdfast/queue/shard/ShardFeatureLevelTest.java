@@ -10,7 +10,6 @@ import io.holdfast.core.FeatureMissingException;
 import io.holdfast.core.Request;
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueCommand.Pause.Directions;
-import io.holdfast.queue.QueueQuery;
 import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.Settlement;
 import io.holdfast.testing.Concurrent;
@@ -50,7 +49,7 @@ class ShardFeatureLevelTest {
 
     @ParameterizedTest
     @ValueSource(ints = {PREVIOUS, FeatureBound.ISOLATION})
-    void snapshotsAndViewsNeedOnlyTheLevelOfTheShard(int level) {
+    void snapshotsNeedOnlyTheLevelOfTheShard(int level) {
         var base = new QueueFixture.SettingsBuilder();
         base.bytesMax = 7;
         var queue = new QueueFixture();
@@ -62,11 +61,7 @@ class ShardFeatureLevelTest {
         var sink = codec.rowSink(OutputStream.nullOutputStream(), needed::add);
 
         queue.machine().save(sink);
-        sink.put(queue.view());
-        sink.put((Record) queue.machine().query(new QueueQuery.Groups(JOBS, "", 1), queue.now()));
-        sink.put((Record) queue.machine().query(new QueueQuery.ListShards(JOBS, 1), queue.now()));
 
         assertThat(needed.last()).isEqualTo(level);
-        assertThat(queue.view().full()).isEqualTo(level > PREVIOUS);
     }
 }

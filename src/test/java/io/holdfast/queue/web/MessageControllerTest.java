@@ -13,7 +13,6 @@ import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
 import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.ReplicaDataGroups;
-import io.holdfast.web.SwitchableFeatureLevel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -177,23 +175,16 @@ class MessageControllerTest {
         assertThat(second.json().at("/messages/0/body").asString()).isEqualTo(base64(body));
     }
 
-    @ParameterizedTest
-    @CsvSource({"true, 429", "false, 201"})
-    void fullQueueRejectsTheRestOfAGroupOnceAllNodesAreUpgraded(
-            boolean upgraded, String successor, @Autowired SwitchableFeatureLevel level) {
+    @Test
+    void fullQueueRejectsTheRestOfAGroup() {
         http.put(queue, "{\"bytesMax\": 2000}");
-        level.set(upgraded);
-        try {
             var sent = http.post(queue + "/messages/batch", """
                     {"messages": [{"text": "%1$s", "group": "a", "deduplicationId": "1"}, {"text": "%1$s", "group": "a"},
                      {"text": "", "group": "a"}, {"text": "%1$s", "group": "a", "deduplicationId": "1"},
                      {"text": "", "group": "b"}, {"text": "%1$s"}, {"text": ""}]}""".formatted("x".repeat(1_200)));
 
             assertThat(sent.json().findValuesAsString("status"))
-                    .containsExactly("201", "429", successor, "200", "201", "429", "201");
-        } finally {
-            level.set(true);
-        }
+                    .containsExactly("201", "429", "429", "200", "201", "429", "201");
     }
 
     @Test

@@ -46,7 +46,7 @@ class QueueEdgeCasesTest {
 
     @AfterEach
     void restore() {
-        featureLevel.set(true);
+        featureLevel.set(FeatureBound.CURRENT);
     }
 
     private void define(String settings) {
@@ -214,22 +214,7 @@ class QueueEdgeCasesTest {
     }
 
     @Test
-    void onePerGroupIsRefusedDuringAnUpgrade() {
-        featureLevel.set(false);
-        define("{}");
-        var options = "{\"onePerGroup\": true}";
-
-        assertThat(http.post(queue + "/receive", options).status()).isEqualTo(501);
-        assertThat(http.post(queue + "/settle", "{\"receive\": " + options + "}")
-                        .status())
-                .isEqualTo(501);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"true, 2", "false, 4"})
-    void prefetchedMessagesFailByExpiryOnlyOnceStartedOrDuringAnUpgrade(
-            boolean isUpgraded, int dead, @Autowired ReplicaDataGroups groups) {
-        featureLevel.set(isUpgraded);
+    void prefetchedMessagesFailByExpiryOnlyOnceStarted(@Autowired ReplicaDataGroups groups) {
         define("{\"failuresMax\": 1}");
         IntStream.range(0, 4).forEach(_ -> http.post(queue + "/messages", "{}"));
         var received = http.post(queue + "/receive", "{\"max\": 3}", "Prefer", "base64, prefetch")
@@ -246,25 +231,25 @@ class QueueEdgeCasesTest {
         assertThat(settled.json().path("messages")).hasSize(1);
         assertThat(extended.status()).isEqualTo(200);
         var stats = http.get(queue + "/stats").json();
-        assertThat(stats.path("dead").asInt()).isEqualTo(dead);
-        assertThat(stats.path("ready").asInt()).isEqualTo(4 - dead);
+        assertThat(stats.path("dead").asInt()).isEqualTo(2);
+        assertThat(stats.path("ready").asInt()).isEqualTo(2);
     }
 
     @Test
-    void aShardGetsTheRevisedRulesAfterTheUpgrade(@Autowired ReplicaDataGroups groups) {
-        featureLevel.set(false);
+    void aShardGetsTheCurrentRulesAfterTheUpgrade(@Autowired ReplicaDataGroups groups) {
+        featureLevel.set(FeatureBound.RELEASED);
         define("{}");
         var shard = new Shard(new QueueName(queue.substring(queue.lastIndexOf('/') + 1)), 0);
-        assertThat(isRevised(groups, shard)).isFalse();
+        assertThat(isCurrent(groups, shard)).isFalse();
 
-        featureLevel.set(true);
+        featureLevel.set(FeatureBound.CURRENT);
         // The reconciler runs once a minute, and at each change of the catalog.
         http.put(queue + "-other", "{}");
 
-        Eventually.until(() -> isRevised(groups, shard));
+        Eventually.until(() -> isCurrent(groups, shard));
     }
 
-    private static boolean isRevised(ReplicaDataGroups groups, Shard shard) {
+    private static boolean isCurrent(ReplicaDataGroups groups, Shard shard) {
         return IntStream.range(0, groups.count())
                 .mapToObj(number -> groups.group(number).askLocal(new QueueQuery.ListShards(shard, 1)))
                 .flatMap(page -> page.shards().stream())

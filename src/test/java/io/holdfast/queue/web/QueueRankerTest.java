@@ -10,7 +10,6 @@ import io.holdfast.web.Http;
 import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.NodeQueries;
 import io.holdfast.web.ReplicaDataGroups;
-import io.holdfast.web.SwitchableFeatureLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -67,8 +66,7 @@ class QueueRankerTest {
         IntStream.range(0, 12)
                 .forEach(group -> http.post("/api/v1/queues/" + name + "/messages?group=g" + group, "{}"));
         var queue = router.existing(name);
-        var level = new SwitchableFeatureLevel();
-        var queries = new NodeQueries(coordination, level, _ -> new LeaderMessenger(groups.group(1)));
+        var queries = new NodeQueries(coordination, _ -> new LeaderMessenger(groups.group(1)));
         var ranker = new QueueRanker(coordination, router, queries);
         groups.group(1).beHere(false);
         try {
@@ -79,12 +77,6 @@ class QueueRankerTest {
                             .of(queue, complete.remoteGroups())
                             .ready())
                     .isEqualTo(12);
-
-            level.set(false);
-            var duringUpgrade = ranker.measure(List.of(queue), QueueStatistic.READY);
-
-            assertThat(duringUpgrade.of(queue)).isLessThan(12);
-            assertThat(duringUpgrade.unavailableGroups()).containsExactly("data-1");
         } finally {
             groups.group(1).beHere(true);
         }

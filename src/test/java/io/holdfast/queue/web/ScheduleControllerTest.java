@@ -13,7 +13,6 @@ import io.holdfast.web.Http;
 import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.Page;
 import io.holdfast.web.SettableScheduleClock;
-import io.holdfast.web.SwitchableFeatureLevel;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -207,16 +206,6 @@ class ScheduleControllerTest {
                         .status())
                 .isEqualTo(413);
         calls.delete("sessions/" + session);
-    }
-
-    @Test
-    void definitionWaitsForTheEndOfAnUpgrade(@Autowired SwitchableFeatureLevel level) {
-        level.set(false);
-        try {
-            assertThat(define(HOURLY).code()).isEqualTo("upgrade-unfinished");
-        } finally {
-            level.set(true);
-        }
     }
 
     @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 
 import io.holdfast.cluster.RequestOutcomes;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.raft.storage.SyncTimer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,13 +27,13 @@ class ServiceMeasurementTest {
     }
 
     @Test
-    void requestsAreReportedOnlyOnceAllNodesCanReadThem() {
+    void requestsAreReportedInTheRoundInWhichTheyAreServed() {
         outcomes.served("early");
-        measurement.sample(List.of(), false, FeatureBound.SERVICE_REPORTS, 0);
-        assertThat(measurement.report().requests()).isNull();
+        measurement.sample(List.of(), false, 0);
+        assertThat(measurement.report().servedKinds()).containsExactly("early");
 
         outcomes.served("late");
-        measurement.sample(List.of(), false, FeatureBound.REQUEST_REPORTS, 1_000);
+        measurement.sample(List.of(), false, 1_000);
         assertThat(measurement.report().servedKinds()).containsExactly("late");
     }
 

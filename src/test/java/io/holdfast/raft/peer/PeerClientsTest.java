@@ -57,7 +57,7 @@ class PeerClientsTest {
         threads.shutdownNow();
 
         for (var request : List.of(
-                new PeerRequest.TermOf("coordination"), new PeerRequest.Ping(), new PeerRequest.AskCapacity())) {
+                new PeerRequest.TermOf("coordination"), new PeerRequest.Ping())) {
             assertThat(links.ask(address, request, TIMEOUT.toMillis())).succeedsWithin(TIMEOUT);
         }
         back.stop();

@@ -16,8 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RunningHashTest {
 
-    private int level = FeatureBound.CURRENT;
-    private final Codec codec = new Codec(List.of(), () -> level);
+    private final Codec codec = new Codec(List.of());
     private final RunningHash hash = new RunningHash(codec);
     private final RunningHash other = new RunningHash(codec);
 
@@ -92,15 +91,5 @@ class RunningHashTest {
 
         assertThat(other.newest()).isEqualTo(hash.newest());
         assertThat(hash.newest().origin()).isEqualTo(5);
-    }
-
-    @Test
-    void aSnapshotHasNoHashWhileAnEarlierReleaseMayHaveToReadIt() {
-        level = FeatureBound.NAMES;
-        assertThat(hash.save()).isNull();
-
-        hash.checked(0, false);
-
-        assertThat(hash.save()).isNotNull();
     }
 }

@@ -71,12 +71,14 @@ class ClusterControllerTest {
     }
 
     @Test
-    void clusterReportsTheAgreedFeatureLevel(@Autowired SwitchableFeatureLevel level) {
-        level.set(false);
+    void belowTheLevelOfTheReleaseOnlyTheClusterIsServed(@Autowired SwitchableFeatureLevel level) {
+        level.set(FeatureBound.FIRST);
         try {
             assertThat(http.get(CLUSTER).json().path("featureLevel").asInt()).isEqualTo(FeatureBound.FIRST);
+            assertThat(http.get("/api/v1/locks/any").code()).isEqualTo("upgrade-unfinished");
+            assertThat(http.put("/api/v1/queues/any", "{}").code()).isEqualTo("upgrade-unfinished");
         } finally {
-            level.set(true);
+            level.set(FeatureBound.CURRENT);
         }
         assertThat(http.get(CLUSTER).json().path("featureLevel").asInt()).isEqualTo(FeatureBound.CURRENT);
     }

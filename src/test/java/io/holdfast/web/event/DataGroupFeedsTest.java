@@ -9,7 +9,6 @@ import io.holdfast.cluster.EventFeed.FeedEvent;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.NodeMessenger;
 import io.holdfast.core.Event;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Payload;
 import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
@@ -44,7 +43,6 @@ class DataGroupFeedsTest {
     private final ReplicaDataGroups local = new ReplicaDataGroups(1, List.of());
     private final LeaderLink link = new LeaderLink();
     private volatile BooleanSupplier losesRequest = () -> false;
-    private int level = FeatureBound.CURRENT;
     private DataGroupFeeds feeds = feeds(LONG, LONG);
     private EventFeed leader;
 
@@ -145,15 +143,8 @@ class DataGroupFeedsTest {
         assertThatThrownBy(() -> feeds.open(0)).hasMessageContaining("stopping");
     }
 
-    @Test
-    void earlierVersionsAreNotAsked() {
-        level = FeatureBound.TOPOLOGY - 1;
-
-        assertThatThrownBy(() -> feeds.open(0)).hasMessageContaining("until all nodes are upgraded");
-    }
-
     private DataGroupFeeds feeds(Duration retry, Duration idle) {
-        return new DataGroupFeeds(local, link, () -> level, new FeedCopy.Limits(retry, idle));
+        return new DataGroupFeeds(local, link, new FeedCopy.Limits(retry, idle));
     }
 
     private void electLeaderWith(int firstIndex, int lastIndex) {

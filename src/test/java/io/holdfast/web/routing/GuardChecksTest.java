@@ -36,7 +36,7 @@ class GuardChecksTest {
         var request = new BufferedRequest(
                 new MockHttpServletRequest("POST", "/"), new byte[0], new IdempotencyKey("", key), GUARD);
         request.useFeatureLevel(FeatureBound.CURRENT);
-        var json = new JsonInput(JsonMapper.shared(), () -> FeatureBound.CURRENT);
+        var json = new JsonInput(JsonMapper.shared());
         var mutation = new DataGroupMutation(
                 request, new MockHttpServletResponse(), new RandomIds(), checks, json, InstantSource.system());
         mutation.check();

@@ -30,7 +30,7 @@ class FeatureLevelCheckTest {
     private final FeatureLevel level = new FeatureLevel() {
         @Override
         public int agreed() {
-            return pendingPolls > 0 ? FeatureBound.FIRST : FeatureBound.CURRENT;
+            return pendingPolls > 0 ? FeatureBound.RELEASED : FeatureBound.CURRENT;
         }
 
         @Override
