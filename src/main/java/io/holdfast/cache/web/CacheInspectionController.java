@@ -95,10 +95,6 @@ class CacheInspectionController {
         if (tag != null && !marksStale) {
             throw new FeatureMissingException("\"tag\" is accepted once every node of the cluster runs this version");
         }
-        if (!prefix.isEmpty() && !cacheRouter.hasRevisedRules()) {
-            throw new FeatureMissingException(
-                    "\"prefix\" is accepted once every node of the cluster runs this version");
-        }
         var pages = cacheRouter.each(cacheRouter.groups(), group -> {
             cacheRouter.ensurePartition(found, group);
             return cacheRouter.group(group).ask(asked);
