@@ -4,7 +4,7 @@
 minutes() { printf '%d:%02d' "$(($1 / 60))" "$(($1 % 60))"; }
 
 find_reports() { # the expression of find
-  find target/{surefire,failsafe}-reports clients/java/*/target/surefire-reports "$@" 2>/dev/null || true
+  find target/{surefire,failsafe}-reports {bench,clients/java/*}/target/surefire-reports "$@" 2>/dev/null || true
 }
 
 delete_reports() { find_reports -type f -delete; }
@@ -50,6 +50,7 @@ machine_cpu_seconds() { awk '{ print int(($2 + $3 + $4 + $7 + $8) / 100); exit }
 repeat_command() { # class, report
   local without_unit_tests='-Dtest=none -Dsurefire.failIfNoSpecifiedTests=false'
   case $2 in
+    bench/*) echo ".ci/run bench" ;;
     clients/*) echo "./mvnw -f clients/java verify -Dtest=$1 -Dsurefire.failIfNoSpecifiedTests=false" ;;
     */surefire-reports/*) echo "./mvnw test -Pfull -Dtest=$1" ;;
     *.ConformanceIT.xml | *.MixedLanguageIT.xml | *.WorkerHistoriesIT.xml) echo clients/conformance/run ;;

@@ -10,6 +10,7 @@ updates:
 
   - package-ecosystem: maven
     directories:
+      - /bench
       - /clients/java
       - /clients/java/sample/src/test/fresh
     schedule:

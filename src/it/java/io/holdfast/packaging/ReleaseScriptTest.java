@@ -24,7 +24,7 @@ class ReleaseScriptTest {
                 home,
                 ".gitattributes .gitignore packages/release packages/libraries.sh cli src/main/filtered"
                         + " README.md docs/guides docs/reference docs/start packages/build-image Dockerfile docker"
-                        + " k8s/chart/*.yaml pom.xml clients/java/pom.xml clients/java/*/pom.xml"
+                        + " k8s/chart/*.yaml pom.xml bench/pom.xml clients/java/pom.xml clients/java/*/pom.xml"
                         + " clients/python/pyproject.toml clients/typescript/package*.json clients/*/README.md");
         repository.output("""
                 stub() { printf '#!/usr/bin/env bash\\n%s\\n' "$2" >"$1"; chmod +x "$1"; }
