@@ -75,7 +75,9 @@ record RabbitMq() implements Contender {
                 "HOME=" + nodes.directory().toAbsolutePath(),
                 "ERL_EPMD_ADDRESS=127.0.0.1",
                 "ERL_EPMD_PORT=" + mapperPort,
-                "ERL_FLAGS=-noinput -start_epmd false -kernel inet_dist_use_interface {127,0,0,1}",
+                "ERL_FLAGS=-start_epmd false -kernel inet_dist_use_interface {127,0,0,1}",
+                // not in ERL_FLAGS, because the peer discovery of RabbitMQ 4 starts a VM that must read its input
+                "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS=-noinput",
                 // makes the script exec the server, so that the measured CPU time is the server's
                 "RABBITMQ_ALLOW_INPUT=true",
                 "RABBITMQ_NODENAME=n" + node + "@localhost",
