@@ -37,6 +37,9 @@
         <kubernetes-client.version>27.0.1</kubernetes-client.version>
         <playwright.version>1.64.0</playwright.version>
 
+        <!-- Newer than the version that Spring Boot manages. -->
+        <commons-codec.version>1.23.0</commons-codec.version>
+
         <!-- Build tools. -->
         <spotless.version>3.12.0</spotless.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
@@ -182,6 +185,10 @@
         <dependency>
             <groupId>com.github.ben-manes.caffeine</groupId>
             <artifactId>caffeine</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>commons-codec</groupId>
+            <artifactId>commons-codec</artifactId>
         </dependency>
         <dependency>
             <groupId>org.rocksdb</groupId>
@@ -435,12 +442,9 @@
                                 <!-- Otherwise each JVM generates code for each concatenation that it executes. -->
                                 <arg>-XDstringConcat=inline</arg>
                             </compilerArgs>
-                            <!-- These need other libraries; the conformance suite and bench/run compile them. -->
+                            <!-- It needs the starter; the conformance suite compiles it. -->
                             <testExcludes>
                                 <testExclude>**/SpringAdapter.java</testExclude>
-                                <testExclude>**/CuratorDriver.java</testExclude>
-                                <testExclude>**/HazelcastDriver.java</testExclude>
-                                <testExclude>**/RabbitMqDriver.java</testExclude>
                             </testExcludes>
                         </configuration>
                     </execution>
@@ -479,11 +483,9 @@
                             <skipAddTestSource>${system-tests.skip}</skipAddTestSource>
                             <sources>
                                 <source>src/it/java</source>
-                                <source>src/bench/java</source>
                                 <!-- The Java client's build depends on the server, so its sources are compiled here. -->
                                 <source>clients/java/holdfast-client/src/main/java</source>
                                 <source>src/it-client/java</source>
-                                <source>src/bench-drivers/java</source>
                             </sources>
                         </configuration>
                     </execution>

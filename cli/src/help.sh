@@ -34,7 +34,7 @@ Queues:
                              standard input, and is acknowledged if the command succeeds, or marked as failed if not
   holdfast queue peek NAME [ready|in-flight|delayed|dead]   show the first messages, without receiving them
   holdfast queue message NAME ID           show one message with its attributes, last failure and body
-  holdfast queue groups NAME [--sort -ready] [--paused | --full]
+  holdfast queue groups NAME [--sort -ready|-messages] [--paused | --full]
                              list the message groups of a queue, and what each waits for; or the largest, paused or full ones
   holdfast queue consumers NAME            list the consumers of a queue on all nodes
   holdfast queue stats NAME                show the number of messages by state, and their size and age

@@ -258,6 +258,14 @@
     </build>
 
     <profiles>
+        <!-- Optional, because the benchmark depends on the clients of other systems. -->
+        <profile>
+            <id>bench</id>
+            <modules>
+                <module>../../bench</module>
+            </modules>
+        </profile>
+
         <!-- Attaches source and Javadoc jars to the libraries, which are the modules with a directory src/api. -->
         <profile>
             <id>sources-and-javadoc</id>

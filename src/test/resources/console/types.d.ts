@@ -12,6 +12,8 @@ interface CallOptions {
   limit?: number;
   /** Whether to return the text and the version of the response. */
   raw?: boolean;
+  /** A key to try instead of the tab's. */
+  bearer?: string;
 }
 
 /** The route parsed from the URL. */
@@ -63,6 +65,8 @@ interface Field {
   lines?: number;
   /** Shares its row with other fields. */
   narrow?: boolean;
+  /** Removes the spaces around what is typed. */
+  trim?: boolean;
 }
 
 /** A setting of a queue or cache; `id` is its name in requests. */
@@ -72,7 +76,8 @@ interface Setting extends Field {
   /** Can be chosen only at creation. */
   immutable?: boolean;
   format?(value: any): string;
-  parse?(input: string, label: string): unknown;
+  /** `old` is the text that the field was given. */
+  parse?(input: string, label: string, old?: string): unknown;
 }
 
 /** An action that is confirmed in a dialog. */
@@ -82,12 +87,16 @@ interface Question {
   /** A name that the user must type to confirm. */
   name?: string;
   fields?: Field[];
+  /** What the action will affect, one text or rendered content each. */
+  affects?: any[] | ((values: Record<string, string>) => any[]);
+  /** Reads what the dialog must show before it can be confirmed, and returns the members to replace. */
+  prepare?(read: Read, report: (progress: string) => void): Promise<Partial<Question>>;
   verb: string;
   danger?: boolean;
   /** The page to open afterwards. */
   next?(values: Record<string, string>): string[];
-  /** Returns a notice for the user. */
-  run(values: Record<string, string>): Promise<string | void>;
+  /** Returns a notice for the user: text or rendered content. `edited` has the ids of the changed fields. */
+  run(values: Record<string, string>, edited: Set<string>, report: (progress: string) => void): Promise<any>;
 }
 
 interface Column {
@@ -171,9 +180,8 @@ interface Subject {
   schedule?: string;
 }
 
-/** The reads of the diagnosis with one API key. Times are those of performance.now(). */
+/** The reads of the diagnosis. Times are those of performance.now(). */
 interface DiagnosisReading {
-  key: string;
   report?: Diagnosis;
   readAt: number;
   /** Why the last read failed. */

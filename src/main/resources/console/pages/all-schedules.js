@@ -5,8 +5,8 @@ import {hasRole} from '../state.js';
 import {number} from '../text.js';
 import {Facts, html, Link, Panel, Warning} from '../parts/basics.js';
 import {Action} from '../parts/dialog.js';
-import {allowedPrefix, Filters, needsPrefix} from '../parts/filters.js';
-import {readRows, Rows} from '../parts/listing.js';
+import {Filters, needsPrefix} from '../parts/filters.js';
+import {readablePrefixes, readRows, Rows} from '../parts/listing.js';
 import {names} from '../parts/table.js';
 import {Payload, sourceOf} from './bodies.js';
 import {actions, LastMessage, scheduleColumns, Skips, State, time, When} from './schedules.js';
@@ -22,13 +22,14 @@ const NONE = 'No schedules. Add one on the page of a queue.';
 const id = ({queue, schedule}) => `${queue}\n${schedule}`;
 
 /** @param {Place} place */
-const query = place => ({prefix: allowedPrefix('queue', place.query.prefix)});
+const query = place => ({prefix: readablePrefixes('queue', place.query.prefix)[0]});
 
 /** @type {Page} */
 const list = {
   title: () => 'Schedules',
   diagnosed: true,
-  load: (place, read) => readRows({of: '/schedules', field: 'schedules', query: query(place), columns}, place, read),
+  load: (place, read) =>
+    readRows({kind: 'queue', of: '/schedules', field: 'schedules', query: {}, columns}, place, read),
   view: (page, place) => html`<${Panel} title="All schedules" get="/schedules" query=${query(place)}>
     <${Filters} kind="queue" hasPrefix=${needsPrefix(page)} />
     <${Rows} page=${page} columns=${columns} id=${id} none=${NONE} /><//>`,

@@ -50,12 +50,6 @@ export function AddressFilters() {
 export const FilterBox = ({id, label}) => html`<label><input type="checkbox" checked=${app.place.query[id] === 'true'}
   onChange=${event => filter({[id]: event.target.checked ? 'true' : ''})} /> ${label}</label>`;
 
-/** The prefix to request; a restricted key must use an allowed one. @param {string} kind @param {string} [given] */
-export const allowedPrefix = (kind, given = '') => {
-  const allowed = prefixes('reader', kind);
-  return allowed.some(prefix => given.startsWith(prefix)) ? given : allowed[0] || given;
-};
-
 /**
  * Whether a list needs a prefix besides the search: if the search has missed rows, or one is in use.
  * @param {RowPage} page

@@ -121,8 +121,7 @@ class ConsoleEveryPageIT extends ConsoleScenario {
             assertThat(curlCommands()).as(path).allSatisfy(this::execute);
         });
 
-        // A restarted node returns 410 for earlier events, and the page continues from the oldest available one.
-        assertThat(errors).filteredOn(error -> !error.contains("status of 410")).isEmpty();
+        assertThat(errors).isEmpty();
         assertThat(requested).isNotEmpty().allMatch(url -> url.startsWith(console.origin() + '/'));
     }
 

@@ -45,12 +45,16 @@ class ConsoleOutageIT extends ConsoleScenario {
         }
     }
 
-    /** One failover serves all three tabs, because each costs a node start. */
+    /** One failover serves all tabs, because each costs a node start. */
     @Test
     void failoverNeitherRepeatsNorLosesAnActionAndIsShownWithoutReloading() {
         api.put(QUEUE, "{shards: 3}");
         var overview = newTab();
         overview.open("cluster", leader + " leads");
+        var events = newTab();
+        events.open("events?types=queue.created&prefix=ui.", "ui.jobs");
+        var createdAt = events.main().locator("tr:has-text('ui.jobs') time").first();
+        var time = createdAt.getAttribute("title");
         var creation = newTab();
         creation.open("queues");
         creation.click("Create queue");
@@ -73,6 +77,8 @@ class ConsoleOutageIT extends ConsoleScenario {
         console.await("Consumers at " + leader + " are not included.");
         overview.await("2 of 3 nodes are up", "alerts.md#node-down", "Start " + leader + ", or repair its network");
         assertThat(overview.main()).containsText(Pattern.compile("(?!" + leader + ")n\\d leads"));
+        events.await("ui.created");
+        assertThat(createdAt).hasAttribute("title", time);
     }
 
     /** A message group whose shard the node leads. Each node leads one of the three. */
@@ -96,6 +102,8 @@ class ConsoleOutageIT extends ConsoleScenario {
         Stream.of("n1", "n2", "n3").filter(node -> !node.equals(own)).forEach(this::kill);
 
         console.await(own + " has no leader.", "1 of 3 nodes is up", "sees no connected majority", "Critical");
+        page.navigate(console.url("events"));
+        console.await(own + " knows no leader of coordination.");
         page.navigate(console.url("locks"));
         console.await(own + " cannot reach a majority of the cluster.");
         startKilledNodes();

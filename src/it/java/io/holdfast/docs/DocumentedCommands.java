@@ -40,7 +40,7 @@ final class DocumentedCommands {
         reasons.put("./holdfast stop n2 && ./holdfast wipe n2 ", "takes long, and LauncherIT does the same");
         reasons.put(
                 "./holdfast bench",
-                "takes minutes: BenchmarkIT measures for seconds, and BenchOptionsTest reads these options");
+                "takes minutes: BenchmarkIT measures for seconds, and BenchTest reads these options");
         reasons.put("./holdfast prove", "takes minutes to a night: what it runs are tests");
         reasons.put("python3 packages/record", "adds a release to the checkout");
         reasons.put("promtool test rules ", "needs Prometheus' tool: MonitoringFilesTest");

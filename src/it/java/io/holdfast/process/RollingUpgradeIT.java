@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Upgrades a cluster from the latest release, one node at a time, and then rolls it back, both under load. {@code
+ * Rolls an unfinished upgrade back, and then upgrades from the latest release node by node, both under load. {@code
  * prove/build-release} builds the release's jar.
  */
 @Timeout(900)
@@ -74,6 +74,7 @@ class RollingUpgradeIT {
             load.awaitWritesThroughAllNodes(WRITES_BETWEEN, TIMEOUT);
             var releasedClient = directory.resolve("holdfast");
             new Tool("curl").run("-fsS", "-o", releasedClient.toString(), cluster.url("n1") + "/cli/holdfast");
+            rollBack(cluster, api, load, upgraded, released);
             load.spare(() -> awaitDoctorSuccess(Path.of("cli/holdfast"), cluster));
 
             Runnable noCriticalFindings;
@@ -91,9 +92,8 @@ class RollingUpgradeIT {
                 noCriticalFindings = () -> Stalls.assertOrSkip(stall, SILENCE, critical::assertNone);
             }
 
-            rollBack(cluster, api, load, released);
             load.conclude();
-            System.out.printf("upgrade and rollback: %s%n", load);
+            System.out.printf("rollback and upgrade: %s%n", load);
             assertThat(load.failures().keySet()).noneMatch(failure -> failure.contains("this version"));
             // Last, because a stall of the machine skips the rest of the test.
             noCriticalFindings.run();
@@ -138,11 +138,20 @@ class RollingUpgradeIT {
     }
 
     /**
-     * Ends all nodes while the clients write. The release reads the log of a killed node and the last snapshot of a
-     * stopped one; the two are a majority.
+     * Upgrades all nodes but the last, which holds the feature level back, and ends all while the clients write. The
+     * release reads the log of a killed node and the last snapshot of a stopped one; the two are a majority.
      */
-    private static void rollBack(ProcessCluster cluster, RetryingClient api, MixedLoad load, PackagedJar released) {
-        api.post("n1", "/queues/limited-n1-n1/pause", Map.of("group", "a"));
+    private static void rollBack(
+            ProcessCluster cluster, RetryingClient api, MixedLoad load, PackagedJar upgraded, PackagedJar released) {
+        for (var node : List.of("n1", "n2")) {
+            cluster.stop(node);
+            load.spare(() -> {
+                cluster.start(node, upgraded);
+                cluster.awaitReady();
+            });
+        }
+        api.put("n1", "/queues/paused", Map.of());
+        api.post("n1", "/queues/paused/pause", Map.of("group", "a"));
         load.awaitWritesThroughAllNodes(WRITES_BETWEEN, TIMEOUT);
         cluster.kill("n1");
         cluster.stop("n2");
@@ -153,8 +162,7 @@ class RollingUpgradeIT {
             cluster.start("n2", released);
             cluster.awaitReady();
             for (var node : List.of("n1", "n2")) {
-                assertThat(api.get(node, "/queues/limited-n1-n1/groups?paused=true")
-                                .findValuesAsString("group"))
+                assertThat(api.get(node, "/queues/paused/groups?paused=true").findValuesAsString("group"))
                         .containsExactly("a");
             }
             cluster.start("n3", released);

@@ -16,9 +16,6 @@ public final class JvmTuning {
             "-XX:G1PeriodicGCInterval=20000",
             "-XX:TrimNativeHeapInterval=60000");
 
-    /** The compiler options of the container image and the packages. */
-    public static final List<String> INLINING = List.of("-XX:FreqInlineSize=50", "-XX:InlineSmallCode=500");
-
     private JvmTuning() {}
 
     public static List<String> options() {

@@ -3,16 +3,15 @@ package io.holdfast.web.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.diagnosis.FindingCode;
-import io.holdfast.web.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.junit.jupiter.api.Test;
 
 /** Checks the static files of the web console. */
@@ -91,7 +90,7 @@ class ConsoleFilesTest {
 
         for (var sum : sums) {
             var parts = sum.split(" +");
-            assertThat(HexFormat.of().formatHex(Sha256.of(Files.readAllBytes(VENDOR.resolve(parts[1])))))
+            assertThat(DigestUtils.sha256Hex(Files.readAllBytes(VENDOR.resolve(parts[1]))))
                     .as(parts[1])
                     .isEqualTo(parts[0]);
         }
