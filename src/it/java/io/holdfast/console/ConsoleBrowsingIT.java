@@ -64,7 +64,8 @@ class ConsoleBrowsingIT extends ConsoleScenario {
 
     @Test
     void retryInARowRedrivesOnlyTheMessagesOfThatRow() {
-        List.of("timeout", "timeout after charge", "timeout after charge").forEach(reason -> addDeadLetter(".ui", reason));
+        List.of("timeout", "timeout after charge", "timeout after charge")
+                .forEach(reason -> addDeadLetter(".ui", reason));
         console.open("queues/.ui", "Retry 2");
 
         console.click("Retry 1");
@@ -87,7 +88,9 @@ class ConsoleBrowsingIT extends ConsoleScenario {
 
     @Test
     void consumersAtAllNodesAreListedWithTheirNodes() {
-        var nodes = IntStream.rangeClosed(1, 3).mapToObj(node -> new NodeApi(SharedCluster.launcher().httpPort(node))).toList();
+        var nodes = IntStream.rangeClosed(1, 3)
+                .mapToObj(node -> new NodeApi(SharedCluster.launcher().httpPort(node)))
+                .toList();
         for (var node : nodes) {
             api.post(QUEUE + "/messages", "{}");
             node.post(QUEUE + "/receive", "{consumer: 'mailer', wait: '20s'}");

@@ -66,7 +66,8 @@ class ConsoleCacheActionsIT extends ConsoleScenario {
         assertThat(offer.path("tags")).extracting(JsonNode::asString).containsExactlyInAnyOrder("sale", "a, b");
         assertThat(offer.path("freshMillis").asLong()).isBetween(3_000_000L, 3_700_000L);
         assertThat(offer.path("staleIfErrorMillis").asLong()).isEqualTo(300_000);
-        assertThat(api.get(CACHE + "/entries/lasting/line").hasNonNull("freshMillis")).isFalse();
+        assertThat(api.get(CACHE + "/entries/lasting/line").hasNonNull("freshMillis"))
+                .isFalse();
     }
 
     @Test
@@ -121,15 +122,20 @@ class ConsoleCacheActionsIT extends ConsoleScenario {
     @Test
     void sortAndSearchReachBeyondTheFirstPage() {
         api.put(CACHE, "{}");
-        var items = IntStream.range(0, 600).mapToObj(index -> Map.of("key", "user-" + (1000 + index), "value", "x".repeat(1 + index)));
+        var items = IntStream.range(0, 600)
+                .mapToObj(index -> Map.of("key", "user-" + (1000 + index), "value", "x".repeat(1 + index)));
         api.post(BATCH_PUT, Map.of("items", items.toList()));
         var keys = page.locator("td[data-head=Key]");
         console.open("caches/.ui", "Next page");
 
         console.click("Size");
-        assertThat(keys).hasText(IntStream.range(0, 100).mapToObj(index -> "user-" + (1599 - index)).toArray(String[]::new));
+        assertThat(keys)
+                .hasText(IntStream.range(0, 100)
+                        .mapToObj(index -> "user-" + (1599 - index))
+                        .toArray(String[]::new));
 
         console.field("search").fill("99 SER");
-        assertThat(keys).hasText(new String[] {"user-1599", "user-1499", "user-1399", "user-1299", "user-1199", "user-1099"});
+        assertThat(keys)
+                .hasText(new String[] {"user-1599", "user-1499", "user-1399", "user-1299", "user-1199", "user-1099"});
     }
 }

@@ -34,16 +34,23 @@ class ConsoleChartsIT extends ConsoleScenario {
         assertThat(page.locator("figure .area").count()).isGreaterThanOrEqualTo(3);
 
         console.open("cluster", "Messages ready");
-        var total = Pattern.compile("Messages ready\\s+([\\d,]+)").matcher(console.main().innerText()).results().findFirst().orElseThrow();
+        var total = Pattern.compile("Messages ready\\s+([\\d,]+)")
+                .matcher(console.main().innerText())
+                .results()
+                .findFirst()
+                .orElseThrow();
         assertThat(Long.parseLong(total.group(1).replace(",", ""))).isGreaterThanOrEqualTo(42);
         assertThat(page.locator("h1")).hasText(api.get("/cluster").path("name").asString());
     }
 
     private void makeRoomForASeries(String kind) {
         var list = kind + 's';
-        api.get('/' + list + "?limit=500").path(list).valueStream()
+        api.get('/' + list + "?limit=500")
+                .path(list)
+                .valueStream()
                 .skip(SERIES_MAX - 1)
-                .forEach(one -> api.send("DELETE", '/' + list + '/' + encode(one.path(kind).asString()), ""));
+                .forEach(one -> api.send(
+                        "DELETE", '/' + list + '/' + encode(one.path(kind).asString()), ""));
     }
 
     private long latest(String resource, String series) {

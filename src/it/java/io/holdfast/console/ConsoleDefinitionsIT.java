@@ -71,13 +71,17 @@ class ConsoleDefinitionsIT extends ConsoleScenario {
 
     @Test
     void formsHaveEverySettingOfTheApi() throws IOException {
-        var schemas = JsonMapper.shared().readTree(Files.readString(Path.of("docs/openapi.json"))).at("/components/schemas");
+        var schemas = JsonMapper.shared()
+                .readTree(Files.readString(Path.of("docs/openapi.json")))
+                .at("/components/schemas");
         console.open("help");
 
         Map.of("queue", "DefineQueueRequest", "cache", "DefineCacheRequest").forEach((kind, schema) -> {
             var ids = (String) page.evaluate(
-                    "async kind => (await import('./pages/settings.js')).SETTINGS[kind].map(({id}) => id).join()", kind);
-            assertThat(ids.split(",", -1)).containsAll(schemas.required(schema).required("properties").propertyNames());
+                    "async kind => (await import('./pages/settings.js')).SETTINGS[kind].map(({id}) => id).join()",
+                    kind);
+            assertThat(ids.split(",", -1))
+                    .containsAll(schemas.required(schema).required("properties").propertyNames());
         });
     }
 
@@ -116,6 +120,8 @@ class ConsoleDefinitionsIT extends ConsoleScenario {
 
         page.setViewportSize(1366, 800);
         console.open("queues?prefix=.ui", "open");
-        assertThat(page.locator("td .mark").first().boundingBox().height).as("the height of one line").isLessThan(28);
+        assertThat(page.locator("td .mark").first().boundingBox().height)
+                .as("the height of one line")
+                .isLessThan(28);
     }
 }

@@ -65,7 +65,8 @@ class ConsoleEveryPageIT extends ConsoleScenario {
     private void addQueuePages() {
         api.put("/queues/ui.jobs", "{failuresMax: 1}");
         api.post("/queues/ui.jobs/messages", Map.of("to", MARKUP));
-        var dead = api.post("/queues/ui.jobs/receive", "{consumer: 'mailer', wait: '20s'}").at("/messages/0");
+        var dead = api.post("/queues/ui.jobs/receive", "{consumer: 'mailer', wait: '20s'}")
+                .at("/messages/0");
         api.post("/queues/ui.jobs/receipts/" + dead.path("receipt").asString() + "/fail", Map.of("reason", MARKUP));
         var delayed = Map.of("text", MARKUP, "group", "<b>g</b>", "delay", "1h");
         api.post("/queues/ui.jobs/messages/batch", Map.of("messages", List.of(delayed)));
@@ -117,7 +118,9 @@ class ConsoleEveryPageIT extends ConsoleScenario {
 
         pages.forEach((path, text) -> {
             console.open(path, text);
-            assertThat(page.locator("main img, main b").count()).as("elements made of text at %s", path).isZero();
+            assertThat(page.locator("main img, main b").count())
+                    .as("elements made of text at %s", path)
+                    .isZero();
             assertThat(curlCommands()).as(path).allSatisfy(this::execute);
         });
 
@@ -149,7 +152,9 @@ class ConsoleEveryPageIT extends ConsoleScenario {
             assertThat(violations(Map.of())).as(path).isEmpty();
 
             display(PHONE_WIDTH, ColorScheme.DARK);
-            assertThat(violations(Map.of("runOnly", VISUAL_RULES))).as("%s, narrow and dark", path).isEmpty();
+            assertThat(violations(Map.of("runOnly", VISUAL_RULES)))
+                    .as("%s, narrow and dark", path)
+                    .isEmpty();
             assertThat((Integer) page.evaluate("document.documentElement.scrollWidth"))
                     .as("width of %s", path)
                     .isLessThanOrEqualTo(PHONE_WIDTH);

@@ -47,8 +47,11 @@ class ConsoleFindingsIT extends SecuredConsoleScenario {
         assertThat(page.locator("h1")).hasText(queue);
         assertThat(console.field("group")).hasValue(group);
 
-        var pasted = SecuredNode.shared().launcher().shell(
-                SharedCluster.COMMAND_LIMIT, "HOLDFAST_KEY=" + adminKey() + " ./" + command + " && test ! -e expanded");
+        var pasted = SecuredNode.shared()
+                .launcher()
+                .shell(
+                        SharedCluster.COMMAND_LIMIT,
+                        "HOLDFAST_KEY=" + adminKey() + " ./" + command + " && test ! -e expanded");
 
         assertThat(pasted.exitCode()).as(pasted.output()).isZero();
         assertThat(api.get(path + "/stats").path("pausedGroups").asInt(-1)).isZero();
@@ -76,8 +79,12 @@ class ConsoleFindingsIT extends SecuredConsoleScenario {
         console.click(console.finding("2 more findings"), "Show queues by dead letters");
 
         assertThat(page.locator("[aria-sort=descending]")).hasText("Dead");
-        assertThat(page.locator("td[data-head=Dead]").allTextContents()).hasSize(7).containsOnly("1");
-        assertThat(page.locator("td .marked").allTextContents()).hasSize(5).allMatch(mark -> mark.endsWith("dead letters"));
+        assertThat(page.locator("td[data-head=Dead]").allTextContents())
+                .hasSize(7)
+                .containsOnly("1");
+        assertThat(page.locator("td .marked").allTextContents())
+                .hasSize(5)
+                .allMatch(mark -> mark.endsWith("dead letters"));
     }
 
     @Test
@@ -155,8 +162,9 @@ class ConsoleFindingsIT extends SecuredConsoleScenario {
         var marks = page.locator(".marked");
         marks.first().waitFor();
         return marks.all().stream()
-                .map(mark -> mark.evaluate(
-                        "mark => `${mark.closest('tr').cells[0].firstChild.textContent}: ${mark.textContent.slice(2)}`"))
+                .map(
+                        mark -> mark.evaluate(
+                                "mark => `${mark.closest('tr').cells[0].firstChild.textContent}: ${mark.textContent.slice(2)}`"))
                 .toList();
     }
 
@@ -189,8 +197,12 @@ class ConsoleFindingsIT extends SecuredConsoleScenario {
         substitute(EMPTY_REPORT);
         console.open("cluster", WELL);
 
-        assertUnavailable(route -> route.fulfill(new Route.FulfillOptions().setStatus(500).setBody("{}")), "The node returned 500.");
-        assertUnavailable(route -> route.fulfill(new Route.FulfillOptions().setBody("<html>")), "The response is not a diagnosis.");
+        assertUnavailable(
+                route -> route.fulfill(new Route.FulfillOptions().setStatus(500).setBody("{}")),
+                "The node returned 500.");
+        assertUnavailable(
+                route -> route.fulfill(new Route.FulfillOptions().setBody("<html>")),
+                "The response is not a diagnosis.");
         assertUnavailable(Route::abort, "This node is not responding.");
         console.click("queues");
         console.await("All queues", UNAVAILABLE);

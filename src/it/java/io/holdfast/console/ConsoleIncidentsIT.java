@@ -42,7 +42,8 @@ class ConsoleIncidentsIT extends ConsoleScenario {
         var node = new NodeApi(launcher.httpPort(1));
         var created = IntStream.range(0, QUEUES)
                 .mapToObj("/queues/team-%03d"::formatted)
-                .gather(Gatherers.mapConcurrent(CONCURRENCY, path -> node.send("PUT", path, "{}").status()));
+                .gather(Gatherers.mapConcurrent(
+                        CONCURRENCY, path -> node.send("PUT", path, "{}").status()));
         assertThat(created).containsOnly(201);
     }
 
@@ -125,7 +126,8 @@ class ConsoleIncidentsIT extends ConsoleScenario {
         console.click(console.row(id), "Retry");
         console.submit(Map.of(), "Retry", "1 message is ready again.");
 
-        assertThat(api.get("/queues/team-999/messages/" + id).path("state").asString()).isEqualTo("ready");
+        assertThat(api.get("/queues/team-999/messages/" + id).path("state").asString())
+                .isEqualTo("ready");
         awaitNoFindingAbout("team-999");
     }
 

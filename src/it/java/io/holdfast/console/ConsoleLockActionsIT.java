@@ -16,7 +16,9 @@ class ConsoleLockActionsIT extends ConsoleScenario {
         acquire("ui.first", ben, "ben");
         acquire("ui.second", openSession("ui-cleo"), "cleo");
         acquire("ui.second", ben, "ben");
-        var ticket = acquire("ui.first", openSession("ui-anna"), "anna").path("ticket").asString();
+        var ticket = acquire("ui.first", openSession("ui-anna"), "anna")
+                .path("ticket")
+                .asString();
         console.open("waits/" + ticket, "Why is anna waiting?", "Because cleo has held ui.second", "is not waiting");
 
         console.click("Force release of ui.second");
@@ -75,12 +77,14 @@ class ConsoleLockActionsIT extends ConsoleScenario {
 
         console.open("waits", "ui.pods");
 
-        assertThat((String) page.locator(".picture text").evaluateAll("all => all.map(one => one.firstChild.data).join()"))
+        assertThat((String)
+                        page.locator(".picture text").evaluateAll("all => all.map(one => one.firstChild.data).join()"))
                 .contains("…", "-x2k4p", "-m8q1z");
     }
 
     /** Acquires the lock, or joins its queue. */
     private JsonNode acquire(String lock, String session, String owner) {
-        return api.post("/locks/" + lock + "/acquire?poll=0s", Map.of("session", session, "owner", owner, "wait", "5m"));
+        return api.post(
+                "/locks/" + lock + "/acquire?poll=0s", Map.of("session", session, "owner", owner, "wait", "5m"));
     }
 }

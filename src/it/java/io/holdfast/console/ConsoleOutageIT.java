@@ -88,7 +88,8 @@ class ConsoleOutageIT extends ConsoleScenario {
             var shards = api.get(QUEUE + "/stats").path("shards");
             api.post(QUEUE + "/purge", "{}");
             if (shards.valueStream()
-                    .anyMatch(shard -> shard.path("ready").asInt() == 1 && shard.path("leader").asString().equals(node))) {
+                    .anyMatch(shard -> shard.path("ready").asInt() == 1
+                            && shard.path("leader").asString().equals(node))) {
                 return "g" + i;
             }
             assertThat(i).as("groups tried for %s: %s", node, shards).isLessThan(50);
@@ -118,9 +119,11 @@ class ConsoleOutageIT extends ConsoleScenario {
         api.post(QUEUE + "/messages", "1");
         reportUnavailableShard("/stats", "unavailable");
         reportUnavailableShard("/consumers", "unavailableShards");
-        page.route(Pattern.compile(QUEUE + "/(messages|groups)(\\?|$)"), route -> route.fulfill(new Route.FulfillOptions()
-                .setStatus(503)
-                .setBody(NodeApi.json("{status: 503, code: 'no-leader', detail: 'data-1 has no leader'}"))));
+        page.route(
+                Pattern.compile(QUEUE + "/(messages|groups)(\\?|$)"),
+                route -> route.fulfill(new Route.FulfillOptions()
+                        .setStatus(503)
+                        .setBody(NodeApi.json("{status: 503, code: 'no-leader', detail: 'data-1 has no leader'}"))));
 
         console.open("queues/ui.jobs", "1 message ready", "The counts exclude unavailable shards: 1.");
 

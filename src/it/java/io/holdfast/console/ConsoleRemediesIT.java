@@ -25,7 +25,8 @@ class ConsoleRemediesIT extends ConsoleScenario {
                 "contentType", "application/json",
                 "attributes", Map.of("trace", "f".repeat(200)));
         var exception = "<b>" + "com.example.".repeat(12) + "Exception</b>: order %c%c\n\tat Ledger.post";
-        sendAndFail(message, 100, index -> index < 30 ? "503" : exception.formatted('a' + index / 10, 'a' + index % 10));
+        sendAndFail(
+                message, 100, index -> index < 30 ? "503" : exception.formatted('a' + index / 10, 'a' + index % 10));
 
         for (int width : new int[] {390, 1360}) {
             page.setViewportSize(width, 800);
@@ -35,7 +36,8 @@ class ConsoleRemediesIT extends ConsoleScenario {
         console.click(console.row("503"), "Retry 30");
         console.submit(Map.of(), "Retry", "30 messages are ready again.");
         assertThat(page.locator("[data-head=Reason]").first()).containsText("com.example");
-        assertThat(page.locator("section").evaluateAll("all => all.filter(one => one.scrollWidth > one.clientWidth).length"))
+        assertThat(page.locator("section")
+                        .evaluateAll("all => all.filter(one => one.scrollWidth > one.clientWidth).length"))
                 .isEqualTo(0);
 
         page.locator("[data-head=Example] a").first().click();
@@ -53,24 +55,28 @@ class ConsoleRemediesIT extends ConsoleScenario {
     @Test
     void similarDeadLettersAreRedrivenOnlyByAPrefixOfTheirFailure() {
         api.put(QUEUE, "{failuresMax: 1, visibility: '1h'}");
-        IntFunction<String> reasons = index -> List.of("503", "\nTraceback", "", "order " + index + ": 404").get(index % 4);
+        IntFunction<String> reasons = index ->
+                List.of("503", "\nTraceback", "", "order " + index + ": 404").get(index % 4);
         sendAndFail(Map.of("body", 1), 99, reasons);
         sendAndFail(Map.of("body", 1), 3, reasons);
 
         console.open("queues/ui.jobs", "Redrive similar");
 
-        assertThat(page.locator(DEAD_LETTERS + " tr:has-text('Redrive similar') td:first-child").allTextContents())
+        assertThat(page.locator(DEAD_LETTERS + " tr:has-text('Redrive similar') td:first-child")
+                        .allTextContents())
                 .containsExactlyInAnyOrder("503", "order #: 404");
     }
 
     /** @param reason the reason of each failure by its index; empty for none */
     private void sendAndFail(Map<String, Object> message, int count, IntFunction<String> reason) {
         api.post(QUEUE + "/messages/batch", Map.of("messages", Collections.nCopies(count, message)));
-        var received = api.post(QUEUE + "/receive", Map.of("max", count, "wait", "20s")).findValuesAsString("receipt");
+        var received = api.post(QUEUE + "/receive", Map.of("max", count, "wait", "20s"))
+                .findValuesAsString("receipt");
         assertThat(received).hasSize(count);
-        var fails = IntStream.range(0, count).mapToObj(index -> reason.apply(index).isEmpty()
-                ? Map.of("receipt", received.get(index))
-                : Map.of("receipt", received.get(index), "reason", reason.apply(index)));
+        var fails = IntStream.range(0, count)
+                .mapToObj(index -> reason.apply(index).isEmpty()
+                        ? Map.of("receipt", received.get(index))
+                        : Map.of("receipt", received.get(index), "reason", reason.apply(index)));
         api.post(QUEUE + "/settle", Map.of("fails", fails.toList()));
     }
 
@@ -122,7 +128,9 @@ class ConsoleRemediesIT extends ConsoleScenario {
             console.field(filter).fill(blank);
             console.field("confirmed").all().forEach(field -> field.fill("ui.jobs"));
 
-            var sent = page.waitForRequest(request -> !request.method().equals("GET"), () -> console.field(filter).press("Enter"));
+            var sent = page.waitForRequest(
+                    request -> !request.method().equals("GET"),
+                    () -> console.field(filter).press("Enter"));
 
             assertThat(sent.url() + sent.postData())
                     .as("%s in %s", filter, action)

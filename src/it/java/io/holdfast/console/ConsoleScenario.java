@@ -81,7 +81,8 @@ abstract class ConsoleScenario {
 
     /** Receives a message of a queue that has one, or soon will. */
     final JsonNode receive(String queue) {
-        return api.post("/queues/" + encode(queue) + "/receive", "{wait: '20s'}").requiredAt("/messages/0");
+        return api.post("/queues/" + encode(queue) + "/receive", "{wait: '20s'}")
+                .requiredAt("/messages/0");
     }
 
     /** Sends a message to a queue that has no ready ones, makes it a dead letter, and returns its id. */

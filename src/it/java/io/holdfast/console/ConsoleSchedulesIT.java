@@ -22,7 +22,9 @@ class ConsoleSchedulesIT extends ConsoleScenario {
         console.open("queues/ui-billing-reports");
         console.click("Add schedule");
         console.submit(
-                Map.of("name", "leap", "cron", "30 2 29 2 *", "zone", "Europe/Bern", "body", "1"), "Add", "Europe/Bern");
+                Map.of("name", "leap", "cron", "30 2 29 2 *", "zone", "Europe/Bern", "body", "1"),
+                "Add",
+                "Europe/Bern");
         console.submit(Map.of("zone", "Europe/Berlin"), "Add", "leap was added.");
         console.await("-02-29 02:30:00");
 

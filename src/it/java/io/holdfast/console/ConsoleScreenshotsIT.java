@@ -103,7 +103,9 @@ class ConsoleScreenshotsIT {
         var pod = "billing-7d9f8b6c5-x2k4p";
         acquire("invoice.42", billing, pod, "monthly run");
         acquire("ledger", billing, pod, "monthly run");
-        var ticket = acquire("invoice.42", checkout, "checkout-2", "refund").path("ticket").asString();
+        var ticket = acquire("invoice.42", checkout, "checkout-2", "refund")
+                .path("ticket")
+                .asString();
         console.open("waits/" + ticket, "closing December");
         save("waits", 720);
     }
@@ -132,7 +134,9 @@ class ConsoleScreenshotsIT {
     }
 
     private String openSession(String name) {
-        return api.post("/sessions", Map.of("name", name, "ttl", "10m")).path("session").asString();
+        return api.post("/sessions", Map.of("name", name, "ttl", "10m"))
+                .path("session")
+                .asString();
     }
 
     private JsonNode acquire(String lock, String session, String owner, String comment) {

@@ -23,7 +23,8 @@ class ConsoleSignInIT extends SecuredConsoleScenario {
         console.signIn(adminKey().replace("hf_", "hf_0"));
         console.await("the key is unknown");
         page.clock().runFor(SEVERAL_POLLS_MILLIS);
-        page.waitForResponse("**/api/v1/**", () -> page.clock().runFor(SEVERAL_POLLS_MILLIS)).finished();
+        page.waitForResponse("**/api/v1/**", () -> page.clock().runFor(SEVERAL_POLLS_MILLIS))
+                .finished();
 
         console.await("the key is unknown");
         assertThat(page.evaluate("sessionStorage.length")).isEqualTo(0);

@@ -111,7 +111,8 @@ class ConsoleTokenAndTlsIT {
         console.await("Raft groups");
         console.click("curl");
         assertThat(page.locator("pre.command")).containsText(origin + "/api/v1/");
-        assertThat(page.evaluate("performance.getEntriesByType('navigation')[0].nextHopProtocol")).isEqualTo("h2");
+        assertThat(page.evaluate("performance.getEntriesByType('navigation')[0].nextHopProtocol"))
+                .isEqualTo("h2");
         page.navigate(origin + "/console/to/swagger-ui");
         page.locator(".opblock-tag[data-tag=Locks]").waitFor();
         assertThat(origin).startsWith("https:");

@@ -1,6 +1,5 @@
 package io.holdfast.console;
 
-
 import io.holdfast.fixture.NodeApi;
 import java.util.Map;
 import java.util.stream.Gatherers;
@@ -18,6 +17,7 @@ final class ManyLocks {
         IntStream.range(0, count)
                 .mapToObj(index -> Map.of("name", "ui.many.%05d".formatted(index)))
                 .gather(Gatherers.windowFixed(BATCH_MAX))
-                .forEach(locks -> api.post("/locks/acquire-all", Map.of("session", session, "owner", "many", "locks", locks)));
+                .forEach(locks ->
+                        api.post("/locks/acquire-all", Map.of("session", session, "owner", "many", "locks", locks)));
     }
 }

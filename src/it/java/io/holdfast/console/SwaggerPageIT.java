@@ -54,7 +54,8 @@ class SwaggerPageIT {
         var status = response.locator("tbody .response-col_status");
         assertThat(status).hasText("200");
         assertThat(status).isInViewport();
-        for (var text : List.of("\"state\": \"HELD\"", "\"owner\": \"alice\"", "holdfast-leader: ", "holdfast-node: n" + follower)) {
+        for (var text : List.of(
+                "\"state\": \"HELD\"", "\"owner\": \"alice\"", "holdfast-leader: ", "holdfast-node: n" + follower)) {
             assertThat(response).containsText(text);
         }
         operation.evaluate("block => block.scrollIntoView()");
@@ -65,7 +66,10 @@ class SwaggerPageIT {
 
         var missingBody = operation.locator("textarea.invalid");
         page.waitForCondition(() -> Math.abs(missingBody.boundingBox().y) < 1);
-        assertThat(requested).filteredOn(url -> url.startsWith("http")).isNotEmpty().allMatch(url -> url.startsWith(origin + '/'));
+        assertThat(requested)
+                .filteredOn(url -> url.startsWith("http"))
+                .isNotEmpty()
+                .allMatch(url -> url.startsWith(origin + '/'));
     }
 
     @Test

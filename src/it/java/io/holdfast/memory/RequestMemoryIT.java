@@ -90,7 +90,8 @@ class RequestMemoryIT {
         assertThat(responses)
                 .as("%s", request)
                 .allMatch(response -> response.status() < 500)
-                .noneMatch(response -> response.status() < 300 && response.start().contains(ITEM_WITHOUT_MEMORY));
+                .noneMatch(
+                        response -> response.status() < 300 && response.start().contains(ITEM_WITHOUT_MEMORY));
         return responses;
     }
 

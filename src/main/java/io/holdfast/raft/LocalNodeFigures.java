@@ -13,11 +13,7 @@ import java.util.function.Supplier;
  * @param version empty if it is unknown
  */
 record LocalNodeFigures(
-        String version,
-        NodeFigures.Settings settings,
-        DiskLimit disk,
-        ClusterViews views,
-        ClusterConflicts conflicts)
+        String version, NodeFigures.Settings settings, DiskLimit disk, ClusterViews views, ClusterConflicts conflicts)
         implements Supplier<NodeFigures> {
 
     @Override

@@ -147,12 +147,7 @@ final class RaftNode {
             var groups = new LocalGroups(
                     setup, local, storage.data(), storage.shared(), storage.budget(), dependencies, onChange);
             var verifier = new ReplicaVerifier(
-                    setup,
-                    storage.data(),
-                    groups,
-                    peers.clients(),
-                    verdicts,
-                    membership.leadershipTransfer());
+                    setup, storage.data(), groups, peers.clients(), verdicts, membership.leadershipTransfer());
             var outdatedDisk = new OutdatedDisk(
                     storage.data(), local, setup, peers.clients(), storage.shared(), membership.activityCounters());
             var ticker = new GroupTicker(local::groups, setup.scheduler());
@@ -299,7 +294,18 @@ final class RaftNode {
         var engineStart = new RatisServerStarter(
                 setup, storage.data().raft(), storage.budget(), storage.shared(), groups, service);
         participation = new NodeParticipation(
-                setup, local, disk, groups, bootstrap, conflicts, greetings, membership.features(), inspection, join, engineStart, threads);
+                setup,
+                local,
+                disk,
+                groups,
+                bootstrap,
+                conflicts,
+                greetings,
+                membership.features(),
+                inspection,
+                join,
+                engineStart,
+                threads);
     }
 
     /** Creates the lifecycle that runs this node; called once. */

@@ -39,8 +39,7 @@ public final class NodeQueries {
     }
 
     /** Registers this node's answer to the requests on a channel. */
-    public <A> NodeQuery<A> register(
-            NodeChannels.Channel channel, Class<A> type, Function<String, A> answer) {
+    public <A> NodeQuery<A> register(NodeChannels.Channel channel, Class<A> type, Function<String, A> answer) {
         var messenger = channels.channel(channel);
         messenger.receive(request -> new Payload(JsonMapper.shared()
                 .writeValueAsBytes(answer.apply(new String(request.bytes(), StandardCharsets.UTF_8)))));

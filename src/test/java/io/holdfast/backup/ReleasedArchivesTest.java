@@ -19,7 +19,8 @@ class ReleasedArchivesTest {
         var description = ArchiveReader.read(file, (_, _, _) -> {}).description();
         long seconds = Instant.parse(description.taken()).getEpochSecond();
 
-        var header = new TarHeader(ArchiveDescription.FILE, TarHeader.decode(released).bytes(), seconds);
+        var header = new TarHeader(
+                ArchiveDescription.FILE, TarHeader.decode(released).bytes(), seconds);
 
         assertThat(header.encode()).isEqualTo(released);
     }

@@ -69,9 +69,7 @@ class HeartbeatsTest {
 
         assertThat(requests)
                 .doesNotContain(
-                        PeerRequest.Ping.class,
-                        PeerRequest.ExchangeVerdicts.class,
-                        PeerRequest.ReportPositions.class);
+                        PeerRequest.Ping.class, PeerRequest.ExchangeVerdicts.class, PeerRequest.ReportPositions.class);
     }
 
     @Test

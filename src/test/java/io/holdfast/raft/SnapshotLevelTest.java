@@ -46,8 +46,8 @@ class SnapshotLevelTest {
     private Path group;
 
     private final SnapshotStorage storage = new SnapshotStorage(false);
-    private final ReplicaSnapshots snapshots = new ReplicaSnapshots(
-            new Codec(List.of(LOCKS)), storage, () -> new EventFeed.EventId(3, 1));
+    private final ReplicaSnapshots snapshots =
+            new ReplicaSnapshots(new Codec(List.of(LOCKS)), storage, () -> new EventFeed.EventId(3, 1));
     private RaftStorage disk;
 
     @BeforeEach

@@ -67,11 +67,7 @@ class ZonedClusterTest {
         var membership = cluster.raftNode(busy).clusterMembership();
         var registry = membership.nodeRegistry();
         var monitor = new LeaderLoadMonitor(
-                busy,
-                registry,
-                membership.leaderHints(),
-                membership.failureDetector()::isAlive,
-                () -> rates);
+                busy, registry, membership.leaderHints(), membership.failureDetector()::isAlive, () -> rates);
         var clock = new AtomicLong();
         Eventually.until(
                 () -> {

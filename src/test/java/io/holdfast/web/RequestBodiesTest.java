@@ -33,9 +33,7 @@ class RequestBodiesTest {
     private final Http http;
     private final String lock = "/api/v1/locks/sent-" + UUID.randomUUID();
 
-    RequestBodiesTest(
-            @Autowired InMemoryCoordinationGroup consensus,
-            @LocalServerPort int port) {
+    RequestBodiesTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         this.consensus = consensus;
         http = new Http(port);
     }

@@ -99,8 +99,8 @@ class PurgeController {
             CacheDefinition cache, List<String> given, @Nullable String text, DataGroupMutation mutation) {
         var tags = EntryTags.read(given);
         var mode = RequestInput.choice("mode", text, Mode.HARD);
-        var command = RequestInput.valid(() ->
-                new Purge(cache.cache(), tags, mode == Mode.SOFT, /* summarizes= */ true));
+        var command =
+                RequestInput.valid(() -> new Purge(cache.cache(), tags, mode == Mode.SOFT, /* summarizes= */ true));
         return everywhere(command, new PurgeView(cache.cache().value(), tags, RequestInput.word(mode)), mutation);
     }
 

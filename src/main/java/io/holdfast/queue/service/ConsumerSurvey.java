@@ -113,7 +113,8 @@ public final class ConsumerSurvey {
 
     private Optional<List<QueueQueryResult.HolderCount>> holders(QueueDefinition queue, Shard shard) {
         try {
-            return Optional.of(shardRouter.ask(queue, new QueueQuery.Holders(shard)).holders());
+            return Optional.of(
+                    shardRouter.ask(queue, new QueueQuery.Holders(shard)).holders());
         } catch (ClusterException _) {
             return Optional.empty();
         }

@@ -168,8 +168,7 @@ public final class MessageSender {
     private PartReply send(QueueDefinition queue, Part part, MessageTraceContext trace, DataGroupMutation mutation) {
         try {
             var name = Integer.toString(part.shard().number());
-            var send = new Send(
-                    part.shard(), trace.addTo(part.messages()), /* ordered= */ true);
+            var send = new Send(part.shard(), trace.addTo(part.messages()), /* ordered= */ true);
             return new PartReply(part, submit(queue, mutation, name, send), null);
         } catch (ClusterException e) {
             return new PartReply(part, null, e);

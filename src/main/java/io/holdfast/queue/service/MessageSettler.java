@@ -196,8 +196,7 @@ public final class MessageSettler {
             @Nullable ReceiveOptions receiveOptions,
             boolean receives,
             DataGroupMutation mutation) {
-        var settle =
-                new Settle(part.shard(), part.settlements(), starts);
+        var settle = new Settle(part.shard(), part.settlements(), starts);
         QueueCommand command = receiveOptions == null || !receives
                 ? settle
                 : new SettleAndReceive(

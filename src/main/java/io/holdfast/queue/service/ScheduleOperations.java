@@ -61,11 +61,7 @@ public final class ScheduleOperations {
     private final CatalogQuotas quotas;
     private final int bodyMax;
 
-    ScheduleOperations(
-            ShardRouter shardRouter,
-            WallClock clock,
-            CatalogQuotas quotas,
-            QueueProperties properties) {
+    ScheduleOperations(ShardRouter shardRouter, WallClock clock, CatalogQuotas quotas, QueueProperties properties) {
         this.shardRouter = shardRouter;
         this.clock = clock;
         this.quotas = quotas;

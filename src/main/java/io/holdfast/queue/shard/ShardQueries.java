@@ -1,6 +1,5 @@
 package io.holdfast.queue.shard;
 
-
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueQuery;

@@ -1,5 +1,7 @@
 package io.holdfast.queue.web;
 
+import io.holdfast.core.FeatureBound;
+import io.holdfast.core.FeatureMissingException;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueQuery.Groups;
 import io.holdfast.queue.QueueQuery.Groups.Selection;

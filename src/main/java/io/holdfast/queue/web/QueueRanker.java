@@ -50,8 +50,7 @@ final class QueueRanker {
     QueueRanker(CoordinationGroup coordinationGroup, ShardRouter shardRouter, NodeQueries queries) {
         this.coordinationGroup = coordinationGroup;
         this.shardRouter = shardRouter;
-        query = queries.register(
-                NodeChannels.Channel.QUEUE_RANKING, LocalValues.class, this::answer);
+        query = queries.register(NodeChannels.Channel.QUEUE_RANKING, LocalValues.class, this::answer);
     }
 
     Measurement measure(List<QueueDefinition> queues, QueueStatistic statistic) {

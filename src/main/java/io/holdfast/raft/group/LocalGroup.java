@@ -98,11 +98,7 @@ public final class LocalGroup implements AutoCloseable {
         this.responders = dependencies.responders();
         var timeout = dependencies.tuning().readTimeout();
         this.readIndex = new ReadIndex(
-                this::division,
-                name,
-                dependencies.peerClients(),
-                timeout.toMillis(),
-                this::ownTermConfirmation);
+                this::division, name, dependencies.peerClients(), timeout.toMillis(), this::ownTermConfirmation);
         this.reads = new ReadFreshness(this, readIndex, dependencies.links(), timeout);
         this.leaderTasks = new LeaderTasks(state, new LeaderClock(System::nanoTime), new LeaderTasks.Lead() {
             @Override

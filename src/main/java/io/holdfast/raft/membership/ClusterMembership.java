@@ -128,8 +128,7 @@ public record ClusterMembership(
                 operations,
                 dataGroups,
                 task -> Thread.ofVirtual().name("membership").start(task));
-        var leaderLoad =
-                new LeaderLoadMonitor(directory.self().node(), registry, hints, detector::isAlive, load);
+        var leaderLoad = new LeaderLoadMonitor(directory.self().node(), registry, hints, detector::isAlive, load);
         var memberships = new DataGroupMemberships(threads);
         var statuses = new NodeStatuses(directory, registry, detector, greetings, links, voters);
 

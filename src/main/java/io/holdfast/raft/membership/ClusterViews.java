@@ -56,8 +56,7 @@ public record ClusterViews(
      */
     private RaftGroupView placed(RaftGroupView seen) {
         if (LocalGroups.numberOf(seen.group()) < 0 && metadataCopy.isInUse()) {
-            return RemoteGroupViews.coordination(metadataCopy, setup.members())
-                    .readyIf(!features.isBelowRelease());
+            return RemoteGroupViews.coordination(metadataCopy, setup.members()).readyIf(!features.isBelowRelease());
         }
         return LocalGroups.numberOf(seen.group()) < 0
                 ? seen.readyIf(!features.isBelowRelease() && !features.isUndecided())

@@ -40,8 +40,8 @@ public final class GreetingExchange {
     /** Shorter, so that the claimant still waits for the verdict. */
     private static final long PROBE_MILLIS = 1_500;
 
-    private static final String OUTDATED =
-            "runs a version below feature level " + FeatureBound.RELEASED + ". Stop all nodes, and start them with this version";
+    private static final String OUTDATED = "runs a version below feature level " + FeatureBound.RELEASED
+            + ". Stop all nodes, and start them with this version";
 
     private static final Logger LOG = LoggerFactory.getLogger(GreetingExchange.class);
 
@@ -230,7 +230,8 @@ public final class GreetingExchange {
         private CompletableFuture<Boolean> greet(String address) {
             return send(address, own, TIMEOUT_MILLIS)
                     .thenAccept(response -> onResponse(address, response))
-                    .runAfterBoth(isAtStart ? refuseIfOutdated(address) : CompletableFuture.completedFuture(null), () -> {})
+                    .runAfterBoth(
+                            isAtStart ? refuseIfOutdated(address) : CompletableFuture.completedFuture(null), () -> {})
                     .handle((_, failure) -> {
                         if (failure != null) {
                             LOG.debug("the greeting of {} has failed: {}", address, failure.toString());
@@ -274,8 +275,7 @@ public final class GreetingExchange {
         return peerClients
                 .ask(address, new PeerRequest.Features(), TIMEOUT_MILLIS)
                 .thenAccept(response -> {
-                    if (response instanceof PeerResponse.Features theirs
-                            && theirs.level() < FeatureBound.RELEASED) {
+                    if (response instanceof PeerResponse.Features theirs && theirs.level() < FeatureBound.RELEASED) {
                         local.refuse(theirs.node() + " at " + address + ' ' + OUTDATED);
                     }
                 });

@@ -53,8 +53,7 @@ public final class LeaderLoadMonitor {
      * @param groups all groups in order, the coordination group first
      */
     public void tick(List<LocalGroup> groups, long nowMillis) {
-        if (!nodeRegistry.hasRegistry()
-                || !groups.getFirst().leads()) {
+        if (!nodeRegistry.hasRegistry() || !groups.getFirst().leads()) {
             loads.reset();
             return;
         }

@@ -62,8 +62,7 @@ final class FullCheckRunner {
     private void proposeIfDue(ReplicaComparison replica) {
         var group = replica.group();
         var proposed = proposedNanos.get(group.name());
-        if (!group.takesRequests()
-                || (proposed != null && System.nanoTime() - proposed < PAUSE_NANOS)) {
+        if (!group.takesRequests() || (proposed != null && System.nanoTime() - proposed < PAUSE_NANOS)) {
             return;
         }
         boolean restartsHash = replica.hasOtherOrigin();

@@ -20,9 +20,7 @@ final class CapacitySurvey {
     CapacitySurvey(NodeUsage usage, CoordinationGroup coordinationGroup, NodeQueries queries) {
         this.coordinationGroup = coordinationGroup;
         query = queries.register(
-                NodeChannels.Channel.CAPACITY,
-                CapacityView.class,
-                _ -> measure(usage, coordinationGroup.node()));
+                NodeChannels.Channel.CAPACITY, CapacityView.class, _ -> measure(usage, coordinationGroup.node()));
     }
 
     /** Of several nodes with the same usage, the report names this one. */

@@ -19,8 +19,7 @@ class EventConfiguration {
     }
 
     @Bean
-    DataGroupFeeds dataGroupFeeds(
-            NodeChannels channels, DataGroups groups, EventReader reader) {
+    DataGroupFeeds dataGroupFeeds(NodeChannels channels, DataGroups groups, EventReader reader) {
         var messenger = channels.channel(NodeChannels.Channel.EVENTS);
         messenger.receive(new FeedSource(groups, reader::form)::respond);
         return new DataGroupFeeds(groups, messenger, FeedCopy.Limits.DEFAULT);

@@ -129,7 +129,6 @@ final class SwaggerInitializer extends SwaggerIndexPageTransformer {
                 + BEFORE;
         return new TransformedResource(
                 transformed,
-                (script.replace(BEFORE, settings) + LINKS + FOLDS + SHORT_FORMS)
-                        .getBytes(StandardCharsets.UTF_8));
+                (script.replace(BEFORE, settings) + LINKS + FOLDS + SHORT_FORMS).getBytes(StandardCharsets.UTF_8));
     }
 }

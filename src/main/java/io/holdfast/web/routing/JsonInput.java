@@ -36,7 +36,6 @@ public final class JsonInput {
 
     private final JsonMapper mapper;
 
-
     public JsonInput(JsonMapper mapper) {
         this.mapper = mapper;
     }

@@ -46,9 +46,10 @@ final class FeatureLevelCheck implements HandlerInterceptor {
             awaitLevel();
         }
         if (isGated && featureLevel.isBelowRelease()) {
-            throw new FeatureMissingException(("the cluster has data of an older version, and waits for %s to run this one;"
-                            + " start each of them with this version, or remove it from the cluster")
-                    .formatted(String.join(", ", featureLevel.unconfirmedNodes())));
+            throw new FeatureMissingException(
+                    ("the cluster has data of an older version, and waits for %s to run this one;"
+                                    + " start each of them with this version, or remove it from the cluster")
+                            .formatted(String.join(", ", featureLevel.unconfirmedNodes())));
         }
         return true;
     }

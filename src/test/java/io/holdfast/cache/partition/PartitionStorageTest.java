@@ -57,7 +57,10 @@ class PartitionStorageTest {
     private String onlyRow() {
         var hex = HexFormat.of();
         var rows = new ArrayList<String>();
-        store.scan(new byte[] {0}, new byte[] {1}, (key, value) -> rows.add(hex.formatHex(key) + "=" + hex.formatHex(value)));
+        store.scan(
+                new byte[] {0},
+                new byte[] {1},
+                (key, value) -> rows.add(hex.formatHex(key) + "=" + hex.formatHex(value)));
         assertThat(rows).hasSize(1);
         return rows.getFirst();
     }

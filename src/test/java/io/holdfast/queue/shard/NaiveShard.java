@@ -518,7 +518,7 @@ final class NaiveShard {
 
     boolean isFull() {
         return (messages.size() >= share(settings.messagesMax())
-                        || bytes() + Math.max(1, refusedBytes) > share(settings.bytesMax()));
+                || bytes() + Math.max(1, refusedBytes) > share(settings.bytesMax()));
     }
 
     Acceptance check(long number, NewMessage newMessage) {

@@ -571,8 +571,7 @@ final class QueueRun {
                 .count();
         long limit = shard.settings.groupMessagesMax();
         var full = views.stream()
-                .filter(view ->
-                        limit > 0 && view.ready() + view.inFlight() + view.delayed() + view.dead() >= limit);
+                .filter(view -> limit > 0 && view.ready() + view.inFlight() + view.delayed() + view.dead() >= limit);
         var own = schedules.rows().stream()
                 .filter(row -> row.id().shard().equals(shard.shard))
                 .map(ScheduleRow::status)

@@ -178,13 +178,13 @@ class MessageControllerTest {
     @Test
     void fullQueueRejectsTheRestOfAGroup() {
         http.put(queue, "{\"bytesMax\": 2000}");
-            var sent = http.post(queue + "/messages/batch", """
+        var sent = http.post(queue + "/messages/batch", """
                     {"messages": [{"text": "%1$s", "group": "a", "deduplicationId": "1"}, {"text": "%1$s", "group": "a"},
                      {"text": "", "group": "a"}, {"text": "%1$s", "group": "a", "deduplicationId": "1"},
                      {"text": "", "group": "b"}, {"text": "%1$s"}, {"text": ""}]}""".formatted("x".repeat(1_200)));
 
-            assertThat(sent.json().findValuesAsString("status"))
-                    .containsExactly("201", "429", "429", "200", "201", "429", "201");
+        assertThat(sent.json().findValuesAsString("status"))
+                .containsExactly("201", "429", "429", "200", "201", "429", "201");
     }
 
     @Test

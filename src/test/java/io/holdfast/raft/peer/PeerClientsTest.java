@@ -56,8 +56,7 @@ class PeerClientsTest {
         var back = serve();
         threads.shutdownNow();
 
-        for (var request : List.of(
-                new PeerRequest.TermOf("coordination"), new PeerRequest.Ping())) {
+        for (var request : List.of(new PeerRequest.TermOf("coordination"), new PeerRequest.Ping())) {
             assertThat(links.ask(address, request, TIMEOUT.toMillis())).succeedsWithin(TIMEOUT);
         }
         back.stop();

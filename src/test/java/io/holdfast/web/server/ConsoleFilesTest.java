@@ -38,7 +38,9 @@ class ConsoleFilesTest {
                 load(module, loaded);
 
                 assertThat(loaded).contains(VENDOR.resolve("preact.mjs"), HOME.resolve("console.css"));
-                assertThat(loaded.stream().mapToLong(file -> file.toFile().length()).sum())
+                assertThat(loaded.stream()
+                                .mapToLong(file -> file.toFile().length())
+                                .sum())
                         .as("bytes of %s", module)
                         .isLessThanOrEqualTo(PAGE_BYTES_MAX);
             }
