@@ -27,7 +27,7 @@ export const STATES = {
   M: ['Modified', 'The only copy, and Redis lacks this version.'],
   E: ['Exclusive', 'The only copy on any node.'],
   S: ['Shared', 'Other nodes may have a copy too.'],
-  I: ['Invalid', 'No valid copy: a read must ask the home.'],
+  I: ['Invalid', 'A read must ask the home.'],
   '?': ['Unknown', 'The node does not answer. If it has a copy, a write waits until its lease has expired.'],
 };
 

@@ -79,7 +79,7 @@ const rules = ({backing, clientCopies}) => [
   [
     'Unlike a CPU,',
     'a node never changes its copy in place, because the write would be lost with the node. ' +
-      'Every write goes through the replicated log, so E → M takes the way through I.',
+      'Every write goes through the replicated log, so a copy passes through I on its way from E to M.',
   ],
   [
     'A lease',
