@@ -43,7 +43,7 @@ const TRANSIENT = {
 export const stateOf = ({state, readable}) => (state === 'UNKNOWN' ? '?' : readable && state in STATES ? state : 'I');
 
 /** @param {{of: string}} props */
-export const StateLetter = ({of}) => html`<b class="state" data-state=${of} title=${STATES[of][0]}>${of}</b>`;
+export const StateLetter = ({of}) => html`<span class="state" data-state=${of} title=${STATES[of][0]}>${of}</span>`;
 
 /** What a read did, according to the node that performed it. @param {any} probe the response of `GET .../probe` */
 function describeRead({hit, copy, version, base64}) {
