@@ -27,7 +27,7 @@ export const STATES = {
   M: ['Modified', 'The only copy, and Redis lacks this version.'],
   E: ['Exclusive', 'The only copy on any node.'],
   S: ['Shared', 'Other nodes may have a copy too.'],
-  I: ['Invalid', 'No valid copy: a read must ask the home.'],
+  I: ['Invalid', 'A read must ask the home.'],
   '?': ['Unknown', 'The node does not answer. If it has a copy, a write waits until its lease has expired.'],
 };
 
@@ -43,7 +43,7 @@ const TRANSIENT = {
 export const stateOf = ({state, readable}) => (state === 'UNKNOWN' ? '?' : readable && state in STATES ? state : 'I');
 
 /** @param {{of: string}} props */
-export const StateLetter = ({of}) => html`<b class="state" data-state=${of} title=${STATES[of][0]}>${of}</b>`;
+export const StateLetter = ({of}) => html`<span class="state" data-state=${of} title=${STATES[of][0]}>${of}</span>`;
 
 /** What a read did, according to the node that performed it. @param {any} probe the response of `GET .../probe` */
 function describeRead({hit, copy, version, base64}) {
