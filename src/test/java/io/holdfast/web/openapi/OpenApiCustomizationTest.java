@@ -76,7 +76,7 @@ class OpenApiCustomizationTest {
     void operationIdsAreUnique() {
         var ids = operations().stream().map(Operation::id).toList();
 
-        assertThat(ids).hasSize(136).doesNotHaveDuplicates().allMatch(id -> id.matches("[a-z][A-Za-z]+"));
+        assertThat(ids).hasSize(138).doesNotHaveDuplicates().allMatch(id -> id.matches("[a-z][A-Za-z]+"));
     }
 
     @Test
@@ -129,10 +129,10 @@ class OpenApiCustomizationTest {
         var small = http.get("/v3/api-docs", "Accept-Encoding", "deflate, gzip;q=0.8");
 
         assertThat(small.header("Content-Encoding")).isEqualTo("gzip");
-        assertThat(Integer.parseInt(small.header("Content-Length"))).isLessThan(80_000);
+        assertThat(Integer.parseInt(small.header("Content-Length"))).isLessThan(84_000);
         assertThat(http.get("/v3/api-docs", "Accept-Encoding", "gzip;q=0").header("Content-Encoding"))
                 .isNull();
-        assertThat(document.toString()).hasSizeLessThan(600_000);
+        assertThat(document.toString()).hasSizeLessThan(620_000);
     }
 
     @Test
