@@ -71,12 +71,23 @@ final class LargestRequests {
             }
         }
         node.succeed(post("locks/batch", acquisitions(session)));
+        node.succeed(post("locks/batch", contention(session, "S")));
+        node.succeed(post("locks/batch", contention(session, "X")));
         node.succeed(post(ENTRIES + "batch-put", items(i -> "\"value\":1")));
     }
 
     private static String acquisitions(String session) {
         var acquire = "{\"lock\":\"%s\",\"acquire\":{\"session\":\"%s\",\"owner\":\"%1$s\",\"comment\":\"%1$s\"}}";
         return "{\"operations\":" + list(256, i -> acquire.formatted(name(i, 255), session)) + "}";
+    }
+
+    /** A hundred owners of one lock, whose names take the most space in a diagram. */
+    private static String contention(String session, String mode) {
+        var acquire =
+                "{\"lock\":\"%s\",\"acquire\":{\"session\":\"%s\",\"owner\":\"%s\",\"mode\":\"%s\",\"wait\":\"1h\"}}";
+        var padding = "&".repeat(250);
+        return "{\"poll\":\"0s\",\"operations\":"
+                + list(100, i -> acquire.formatted(padding, session, mode + i + padding, mode)) + "}";
     }
 
     private static String items(IntFunction<String> fields) {

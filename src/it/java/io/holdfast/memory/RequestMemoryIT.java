@@ -33,6 +33,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * No request ends a node with a small heap: each gets its result or a refusal. The requests are derived from the API
@@ -122,6 +124,15 @@ class RequestMemoryIT {
                 sendAtOnce(AT_ONCE, RawRequest.get(operation.path(LargestRequests.LARGE) + operation.largestPage()));
             }
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dot", "mermaid"})
+    @Order(2)
+    void largestDiagramIsServedOrRefused(String format) {
+        sendAtOnce(AT_ONCE, RawRequest.get("wait-graph?format=" + format));
+
+        node.succeed(RawRequest.get("locks/any"));
     }
 
     @TestFactory

@@ -15,11 +15,14 @@ import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.WaitProblems;
 import io.holdfast.web.openapi.ResponseSchema;
+import io.holdfast.web.routing.ResponseContent;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -76,8 +79,8 @@ class WaitGraphController {
         var graph = ticket == null ? whole(start) : chain(ticket, start);
         return switch (form) {
             case JSON -> ResponseEntity.ok(graph);
-            case DOT -> text("text/vnd.graphviz;charset=UTF-8", graph.dot());
-            case MERMAID -> text("text/plain;charset=UTF-8", graph.mermaid());
+            case DOT -> text("text/vnd.graphviz;charset=UTF-8", graph::writeDot);
+            case MERMAID -> text("text/plain;charset=UTF-8", graph::writeMermaid);
         };
     }
 
@@ -101,10 +104,12 @@ class WaitGraphController {
         return chain;
     }
 
-    private static ResponseEntity<byte[]> text(String type, String text) {
-        return ResponseEntity.ok()
-                .contentType(MediaType.parseMediaType(type))
-                .body(text.getBytes(StandardCharsets.UTF_8));
+    private static ResponseEntity<ResponseContent> text(String type, Consumer<PrintWriter> writer) {
+        return ResponseEntity.ok().contentType(MediaType.parseMediaType(type)).body(ResponseContent.encodedBy(out -> {
+            var text = new PrintWriter(out, false, StandardCharsets.UTF_8);
+            writer.accept(text);
+            text.flush();
+        }));
     }
 
     @GetMapping(path = "/deadlocks", produces = MediaType.APPLICATION_JSON_VALUE)

@@ -12,8 +12,9 @@ import io.holdfast.lock.WaitEdge;
 import io.holdfast.lock.web.LockResponses.AcquisitionView;
 import io.holdfast.lock.web.LockResponses.HolderView;
 import io.swagger.v3.oas.annotations.media.Schema;
+import java.io.PrintWriter;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** JSON responses with waiting tickets and the wait-for graph. */
@@ -218,42 +219,37 @@ final class WaitGraphResponses {
                     .toList();
         }
 
-        /** The graph in the DOT language of Graphviz. */
-        String dot() {
-            return links.stream()
-                    .map(link -> "  \"%s\" -> \"%s\" [label=\"%s\"%s];\n"
-                            .formatted(
-                                    GraphLabels.dot(link.from()),
-                                    GraphLabels.dot(link.to()),
-                                    GraphLabels.dot(link.label()),
-                                    link.held() == null ? ", style=dashed" : ""))
-                    .collect(Collectors.joining("", "digraph waits {\n", "}\n"));
+        /** Writes the graph in the DOT language of Graphviz. */
+        void writeDot(PrintWriter out) {
+            out.print("digraph waits {\n");
+            for (var link : links) {
+                out.printf(
+                        "  \"%s\" -> \"%s\" [label=\"%s\"%s];\n",
+                        GraphLabels.dot(link.from()),
+                        GraphLabels.dot(link.to()),
+                        GraphLabels.dot(link.label()),
+                        link.held() == null ? ", style=dashed" : "");
+            }
+            out.print("}\n");
         }
 
-        /**
-         * The graph as a Mermaid flowchart. Nodes have numbers as ids, because Mermaid allows few characters in them.
-         */
-        String mermaid() {
-            var nodes = links.stream()
-                    .<String>mapMulti((link, each) -> {
-                        each.accept(link.from());
-                        each.accept(link.to());
-                    })
-                    .distinct()
-                    .toList();
-            var text = new StringBuilder("flowchart LR\n");
-            for (int i = 0; i < nodes.size(); i++) {
-                text.append("  n%d[\"%s\"]\n".formatted(i, GraphLabels.mermaid(nodes.get(i))));
-            }
+        /** Writes the graph as a Mermaid flowchart. Nodes have numbers as ids, because Mermaid allows few characters in them. */
+        void writeMermaid(PrintWriter out) {
+            var ids = new LinkedHashMap<String, String>();
             for (var link : links) {
-                text.append("  n%d %s|\"%s\"| n%d\n"
-                        .formatted(
-                                nodes.indexOf(link.from()),
-                                link.held() == null ? "-.->" : "-->",
-                                GraphLabels.mermaid(link.label()),
-                                nodes.indexOf(link.to())));
+                ids.putIfAbsent(link.from(), "n" + ids.size());
+                ids.putIfAbsent(link.to(), "n" + ids.size());
             }
-            return text.toString();
+            out.print("flowchart LR\n");
+            ids.forEach((owner, id) -> out.printf("  %s[\"%s\"]\n", id, GraphLabels.mermaid(owner)));
+            for (var link : links) {
+                out.printf(
+                        "  %s %s|\"%s\"| %s\n",
+                        ids.get(link.from()),
+                        link.held() == null ? "-.->" : "-->",
+                        GraphLabels.mermaid(link.label()),
+                        ids.get(link.to()));
+            }
         }
     }
 }

@@ -80,7 +80,8 @@ final class FastJsonReplies implements HandlerMethodReturnValueHandler, HandlerE
         var content = switch (value instanceof ResponseEntity<?> entity ? entity.getBody() : value) {
             case null -> null;
             case byte[] raw -> ResponseContent.of(raw);
-            case Object body -> json(body, request);
+            case ResponseContent encoded -> charged(encoded, request);
+            case Object body -> charged(ResponseContent.json(mapper, body), request);
         };
         if (value instanceof ResponseEntity<?> entity) {
             response.setStatus(entity.getStatusCode().value());
@@ -98,8 +99,7 @@ final class FastJsonReplies implements HandlerMethodReturnValueHandler, HandlerE
      * Reserves the memory that a slow client makes a read retain. A mutation has been applied and cannot be refused any
      * more; its response is in proportion to its body.
      */
-    private ResponseContent json(Object body, NativeWebRequest request) {
-        var content = ResponseContent.json(mapper, body);
+    private static ResponseContent charged(ResponseContent content, NativeWebRequest request) {
         if (content.length() > UNCHARGED_BYTES_MAX && request.getNativeRequest(BufferedRequest.class) == null) {
             RequestMemory.current().reserveAtLeast(OBJECT_BYTES_PER_BYTE * content.length());
         }
