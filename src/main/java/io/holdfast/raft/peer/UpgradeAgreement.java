@@ -3,7 +3,9 @@ package io.holdfast.raft.peer;
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.core.FeatureBound;
+import io.holdfast.store.AtomicFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -203,13 +205,13 @@ public final class UpgradeAgreement implements FeatureLevel {
         }
     }
 
-    private void record(int level) {
+    private synchronized void record(int level) {
         recorded = level;
         try {
             if (level == FeatureBound.FIRST) {
                 Files.deleteIfExists(file);
             } else {
-                Files.writeString(file, Integer.toString(level));
+                AtomicFile.write(file, out -> out.write(Integer.toString(level).getBytes(StandardCharsets.US_ASCII)));
             }
         } catch (IOException e) {
             LOG.warn("{} cannot be updated to feature level {}", file, level, e);
