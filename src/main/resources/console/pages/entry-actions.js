@@ -74,7 +74,7 @@ export const createEntry = (settings, fixedKey, node) => ({
 /** What happens to the lifetime unless another is entered. @param {{freshMillis?: number}} line */
 function lifetimeNote(line) {
   if (isStale(line)) {
-    return 'It is stale. A new value makes it fresh for the lifetime with which it was written.';
+    return 'It is stale. A new value makes it fresh for the lifetime with which it was last written.';
   }
   return line.freshMillis ? `It stays fresh for another ${duration(line.freshMillis)}.` : 'It never expires.';
 }

@@ -81,7 +81,7 @@ class NodeCard extends Component {
     const {reading, result} = this.state;
     const state = stateOf(copy);
     const [name, meaning] = STATES[state];
-    const version = copy.version === '0' ? 'that there is no entry' : `version ${copy.version}`;
+    const version = copy.version === '0' ? 'without a value' : `version ${copy.version}`;
     return html`<li class="copy" data-state=${state} data-node=${copy.node}>
       <h3>${copy.node}${copy.node === line.home && html` <span class="tag">home</span>`}</h3>
       <div class="summary"><${StateLetter} of=${state} />

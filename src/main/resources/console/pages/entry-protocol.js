@@ -74,7 +74,7 @@ const rules = ({backing, clientCopies}) => [
     'Modified',
     backing === 'none'
       ? 'needs a backing store, and this cache has none. Create one with the backing redis to see that state.'
-      : 'lasts until the write-back, usually for a moment. Pause Redis to keep a copy in that state.',
+      : 'lasts until the write-back, usually for a moment. To keep that state, pause Redis and replace a value.',
   ],
   [
     'Unlike a CPU,',

@@ -15,14 +15,14 @@ const GRANTS = {
 };
 
 /** @param {Transition} transition */
-const content = ({version}) => (version === '0' ? 'the fact that there is no entry' : `version ${version}`);
+const content = ({version}) => (version === '0' ? 'a copy without a value' : `version ${version}`);
 
 /** @type {Record<string, (transition: Transition) => string>} */
 const CAUSES = {
   read: one => `A read missed, and the home sent ${content(one)}. ${GRANTS[one.to]}`,
   refresh: one => `Its old copy had served a hit, so the home sent ${content(one)} at once. ${GRANTS[one.to]}`,
   'write-started': one => `It dropped ${content(one)} to write the entry itself.`,
-  'write-committed': one => `Its own write committed, and it kept ${content(one)}. ${GRANTS[one.to]}`,
+  'write-committed': one => `Its own write was answered, and it kept ${content(one)}. ${GRANTS[one.to]}`,
   invalidation: one => `The home invalidated ${content(one)}, as it must before the entry can change.`,
   purge: () => 'The home invalidated the copy for a purge, or because the cache was cleared.',
   downgrade: () => 'Another node got a copy, so this is no longer the only one.',

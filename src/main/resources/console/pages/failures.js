@@ -5,7 +5,8 @@ const VALUE = /\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b|\b(?=[a-f]*\d)[\da-f
 /** The end of a text that announces the code of an error. */
 const BEFORE_CODE = /(status|code|error|errno|exit|signal|sqlstate|\bora|\bhttp)\W*$/i;
 const HTTP_STATUS = /^[345]\d\d$/;
-const STACK_FRAME = /^(\s|at |Traceback \(|$)/;
+/** A frame of Java, JavaScript or .NET, or one of Python with its lines of source. */
+const STACK_FRAME = /^[ \t]*(at |\.\.\. \d+ |Traceback \().*$|^([ \t]*)File ".*(\n\2[ \t].*)*/gm;
 
 /**
  * @typedef {{id: string, reason?: string, failure?: string}} DeadLetter
@@ -16,8 +17,12 @@ const STACK_FRAME = /^(\s|at |Traceback \(|$)/;
 /** The reason "failures" only refers to the last failure. @param {DeadLetter} message @returns {Failure} */
 function parse({id, reason = '', failure = ''}) {
   const whole = (reason === 'failures' && failure ? failure : reason).trim();
-  const lines = whole.split(/\r\n?|\n/).filter(line => !STACK_FRAME.test(line));
-  const text = lines.join(' ') || whole;
+  const text =
+    whole
+      .replace(/\r\n?/g, '\n')
+      .replace(STACK_FRAME, '')
+      .trim()
+      .replace(/\s*\n\s*/g, ' ') || whole;
   return {id, texts: text.split(VALUE), values: text.match(VALUE) ?? []};
 }
 
@@ -27,7 +32,9 @@ const shapeOf = ({texts}) => JSON.stringify(texts);
 /** Splits failures that differ only in their values by those values that are codes. @param {Failure[]} similar */
 function byCodes(similar) {
   const isCode = similar[0].values.map(
-    (_, at) => BEFORE_CODE.test(similar[0].texts[at]) || similar.every(({values}) => HTTP_STATUS.test(values[at])),
+    (_, at) =>
+      BEFORE_CODE.test(similar[0].texts[at]) ||
+      similar.filter(({values}) => HTTP_STATUS.test(values[at])).length > similar.length / 2,
   );
   return [...Map.groupBy(similar, ({values}) => String(values.filter((_, at) => isCode[at]))).values()];
 }

@@ -20,7 +20,10 @@ class CacheCoherenceIT extends ConsoleScenario {
     @BeforeEach
     void openEntry() {
         api.put("/caches/ui.mesi", "{clientCopies: true}");
-        api.put(ENTRY, "41");
+        // A node that has a lease would keep a copy of a single entry that it writes.
+        api.post(
+                "/caches/ui.mesi/entries/batch-put",
+                "{items: [{key: 'price', value: 41}, {key: '{price}2', value: 0}]}");
         copies = new EntryCopies(page);
         console.open("caches/ui.mesi/price", "Recorded since");
     }
@@ -63,7 +66,7 @@ class CacheCoherenceIT extends ConsoleScenario {
         }
 
         copies.awaitTransitions("n3", "I → E", "E → I");
-        console.await("Its own write committed");
+        console.await("Its own write was answered");
     }
 
     @Test

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import io.holdfast.fixture.NodeApi;
 import io.holdfast.fixture.SharedCluster;
+import io.holdfast.testing.Eventually;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -93,10 +95,14 @@ class ConsoleBrowsingIT extends ConsoleScenario {
                 .toList();
         for (var node : nodes) {
             api.post(QUEUE + "/messages", "{}");
-            node.post(QUEUE + "/receive", "{consumer: 'mailer', wait: '20s'}");
+            node.post(QUEUE + "/receive", "{consumer: 'mailer', wait: '20s', visibility: '1h'}");
         }
         var waiting = CompletableFuture.supplyAsync(
-                () -> nodes.getLast().post(QUEUE + "/receive", "{consumer: 'indexer', wait: '60s'}"),
+                () -> Eventually.until(
+                        Duration.ofMinutes(2),
+                        "a message for the indexer",
+                        () -> nodes.getLast().post(QUEUE + "/receive", "{consumer: 'indexer', wait: '20s'}"),
+                        received -> received.has("messages")),
                 Thread::startVirtualThread);
 
         console.open("queues/.ui");

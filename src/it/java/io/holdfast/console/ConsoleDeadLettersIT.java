@@ -56,6 +56,15 @@ class ConsoleDeadLettersIT extends ConsoleScenario {
     }
 
     @Test
+    void indentedLinesSeparateFailuresUnlessTheyAreFrames() {
+        fail(5, i -> "Rejected: {\n  \"status\": " + (i < 3 ? 503 : 404) + "\n}\n    at send" + "s".repeat(i));
+        console.open("queues/ui.dead");
+
+        assertThat(page.locator("[data-head=Failure]"))
+                .hasText(new String[] {"Rejected: { \"status\": 503 }", "Rejected: { \"status\": 404 }"});
+    }
+
+    @Test
     void similarDeadLettersAreFoundBeyondTheFirstPageByTheirWholeFailure() {
         var others = List.of("order 7: 404", "order 8: 503 after the charge");
         fail(100, i -> "order " + i + ": 503");

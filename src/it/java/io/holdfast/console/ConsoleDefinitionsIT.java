@@ -78,7 +78,7 @@ class ConsoleDefinitionsIT extends ConsoleScenario {
 
         Map.of("queue", "DefineQueueRequest", "cache", "DefineCacheRequest").forEach((kind, schema) -> {
             var ids = (String) page.evaluate(
-                    "async kind => (await import('./pages/settings.js')).SETTINGS[kind].map(({id}) => id).join()",
+                    "async kind => (await import('./pages/setting-kinds.js')).SETTINGS[kind].map(({id}) => id).join()",
                     kind);
             assertThat(ids.split(",", -1))
                     .containsAll(schemas.required(schema).required("properties").propertyNames());

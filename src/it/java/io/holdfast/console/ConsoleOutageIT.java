@@ -117,8 +117,8 @@ class ConsoleOutageIT extends ConsoleScenario {
         api.put(QUEUE, "{shards: 3}");
         addDeadLetter("ui.jobs", "timeout");
         api.post(QUEUE + "/messages", "1");
-        reportUnavailableShard("/stats", "unavailable");
-        reportUnavailableShard("/consumers", "unavailableShards");
+        reportUnavailableShard("/stats");
+        reportUnavailableShard("/consumers");
         page.route(
                 Pattern.compile(QUEUE + "/(messages|groups)(\\?|$)"),
                 route -> route.fulfill(new Route.FulfillOptions()
@@ -132,11 +132,11 @@ class ConsoleOutageIT extends ConsoleScenario {
         assertThat(console.control("Pause")).isVisible();
     }
 
-    private void reportUnavailableShard(String path, String field) {
+    private void reportUnavailableShard(String path) {
         page.route(Pattern.compile(QUEUE + path), route -> {
             var body = api.get(QUEUE + path).asObject();
-            assertThat(body.required(field)).isEmpty();
-            body.putArray(field).add(1);
+            assertThat(body.required("unavailable")).isEmpty();
+            body.putArray("unavailable").add(1);
             route.fulfill(new Route.FulfillOptions().setBody(body.toString()));
         });
     }

@@ -212,8 +212,10 @@ class EntryEditController {
         }
         boolean restarts = body.ttl() != null || (old.isStale() && body.base64() != null);
         var kept = restarts ? old.windows() : old.remainingWindows();
+        // An edit of a stale entry has replaced its own lifetime by the shortest one.
+        boolean hasLostLifetime = restarts && kept.freshMillis() == 1;
         return new Freshness(
-                (body.ttl() == null ? kept : given).freshMillis(),
+                (body.ttl() == null && !hasLostLifetime ? kept : given).freshMillis(),
                 (body.staleWhileRevalidate() == null ? kept : given).staleMillis(),
                 (body.staleIfError() == null ? kept : given).errorMillis());
     }

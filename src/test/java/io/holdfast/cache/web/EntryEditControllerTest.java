@@ -7,7 +7,9 @@ import io.holdfast.web.Http;
 import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.ReplicaDataGroups;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Duration;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -93,6 +95,17 @@ class EntryEditControllerTest {
         assertThat(edit(current() + "\"tags\": []").status()).isEqualTo(200);
 
         assertThat(line().path("freshMillis").asLong()).isLessThanOrEqualTo(1);
+    }
+
+    @Test
+    void newValueIsFreshAlthoughTheStaleEntryWasEditedBefore(@Autowired ReplicaDataGroups groups) {
+        http.post(cache + "/tags/sale/purge?mode=soft", "");
+        edit(current() + "\"tags\": []");
+        IntStream.range(0, groups.count()).forEach(group -> groups.group(group).pass(Duration.ofSeconds(1)));
+
+        assertThat(edit(current() + "\"base64\": \"Yw==\"").status()).isEqualTo(200);
+
+        assertThat(line().path("freshMillis").asLong(Long.MAX_VALUE)).isGreaterThan(60_000);
     }
 
     @Test
