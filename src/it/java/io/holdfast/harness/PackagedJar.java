@@ -104,7 +104,8 @@ public record PackagedJar(Path path, List<String> jvmOptions) {
     /** Each node records its loaded classes; the one that is shut down gracefully writes a cache to its directory. */
     private static void train(Path jar, Path cache) throws IOException {
         var plan = new ClusterPlan("training", 2, jar, with(JVM_OPTIONS, "-XX:AOTCacheOutput=" + CACHE), Map.of());
-        try (var cluster = ProcessCluster.open(plan)) {
+        // A JVM that records its classes starts several times as slowly.
+        try (var cluster = ProcessCluster.open(plan, _ -> {}, TRAINING_TIMEOUT)) {
             try (var load = new MixedLoad(cluster.names(), cluster::url, "training", 3)) {
                 load.awaitWrites(TRAINING_WRITES, TRAINING_TIMEOUT);
                 load.conclude();

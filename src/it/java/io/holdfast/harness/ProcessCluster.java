@@ -100,12 +100,16 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** @param layout configures the links before the nodes start */
     public static ProcessCluster open(ClusterPlan plan, Consumer<Links> layout) {
+        return open(plan, layout, READY_TIMEOUT);
+    }
+
+    static ProcessCluster open(ClusterPlan plan, Consumer<Links> layout, Duration readyTimeout) {
         SharedProcessCluster.close();
         var cluster = new ProcessCluster(plan, true);
         try {
             layout.accept(cluster.links);
             cluster.names().forEach(cluster::start);
-            cluster.awaitReady();
+            cluster.names().forEach(node -> cluster.awaitReady(node, readyTimeout));
             cluster.awaitLeader();
             return cluster;
         } catch (RuntimeException | AssertionError e) {
