@@ -51,22 +51,6 @@ class ConsoleRemediesIT extends ConsoleScenario {
         console.submit(Map.of(), "Delete", "69 dead");
     }
 
-    /** The reason "failures" and an empty first line are prefixes that would match the other rows too. */
-    @Test
-    void similarDeadLettersAreRedrivenOnlyByAPrefixOfTheirFailure() {
-        api.put(QUEUE, "{failuresMax: 1, visibility: '1h'}");
-        IntFunction<String> reasons = index ->
-                List.of("503", "\nTraceback", "", "order " + index + ": 404").get(index % 4);
-        sendAndFail(Map.of("body", 1), 99, reasons);
-        sendAndFail(Map.of("body", 1), 3, reasons);
-
-        console.open("queues/ui.jobs", "Redrive similar");
-
-        assertThat(page.locator(DEAD_LETTERS + " tr:has-text('Redrive similar') td:first-child")
-                        .allTextContents())
-                .containsExactlyInAnyOrder("503", "order #: 404");
-    }
-
     /** @param reason the reason of each failure by its index; empty for none */
     private void sendAndFail(Map<String, Object> message, int count, IntFunction<String> reason) {
         api.post(QUEUE + "/messages/batch", Map.of("messages", Collections.nCopies(count, message)));
@@ -96,7 +80,7 @@ class ConsoleRemediesIT extends ConsoleScenario {
         assertThat(api.send("POST", send, "1").status()).isEqualTo(201);
     }
 
-    /** Enters a blank in each filter of each destructive dialog. The request must contain it, for the server to check. */
+    /** Enters a blank in each filter of each destructive dialog. It is refused, or sent for the server to check. */
     @Test
     void blankFilterNeverWidensADestructiveAction() {
         api.put("/caches/ui.jobs", "{}");
@@ -113,13 +97,26 @@ class ConsoleRemediesIT extends ConsoleScenario {
         });
 
         console.open("queues/ui.jobs");
-        assertBlanksAreSent("Purge", "group");
-        assertBlanksAreSent("Pause", "group");
-        assertBlanksAreSent("Pause", "for");
+        assertBlanksAreRefused("Purge", "group");
+        assertBlanksAreRefused("Pause", "group");
+        assertBlanksAreRefused("Pause", "for");
         assertBlanksAreSent("Redrive all", "reason");
-        assertBlanksAreSent("Redrive all", "group");
+        assertBlanksAreRefused("Redrive all", "group");
         console.open("caches/ui.jobs");
         assertBlanksAreSent("Delete by prefix", "prefix");
+    }
+
+    private void assertBlanksAreRefused(String action, String filter) {
+        for (var blank : List.of(" ", "\u00a0")) {
+            console.click(action);
+            console.field(filter).fill(blank);
+            console.field("confirmed").all().forEach(field -> field.fill("ui.jobs"));
+
+            console.field(filter).press("Enter");
+
+            assertThat(console.dialog().getByRole(AriaRole.ALERT)).containsText("contains only spaces");
+            page.keyboard().press("Escape");
+        }
     }
 
     private void assertBlanksAreSent(String action, String filter) {

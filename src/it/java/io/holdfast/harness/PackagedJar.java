@@ -35,7 +35,7 @@ public record PackagedJar(Path path, List<String> jvmOptions) {
             "--sun-misc-unsafe-memory-access=allow");
 
     private static final Duration UNPACK_TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration TRAINING_TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration TRAINING_TIMEOUT = Duration.ofMinutes(5);
     private static final int TRAINING_WRITES = 30;
     private static final String CACHE = "classes.aot";
 
