@@ -40,7 +40,7 @@ class ConsoleScreenshotsIT {
     @BeforeEach
     void startCluster(Page page, @TempDir Path home) throws IOException {
         launcher = new Launcher(home);
-        launcher.takePackagedJar();
+        launcher.embedNodes();
         launcher.useLongTimeouts();
         launcher.set("HOLDFAST_CLUSTER_NAME", "shop");
         launcher.set("HOLDFAST_HISTORY_INTERVAL", "2s");
@@ -77,16 +77,16 @@ class ConsoleScreenshotsIT {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TRAFFIC_SECONDS);
         while (System.nanoTime() - end < 0) {
             var lock = "order." + random.nextInt(1_000);
-            acquire(lock, session, "shop", "checkout");
+            var token = acquire(lock, session, "shop", "checkout").required("token");
             var product = "/caches/products/entries/product-" + random.nextInt(PRODUCTS);
             if (api.send("GET", product, "").status() == 404) {
                 api.put(product, Map.of("price", random.nextInt(100)));
             }
             api.post("/queues/payments/messages?group=customer-" + random.nextInt(CUSTOMERS), Map.of("order", lock));
             if (random.nextInt(20) > 0) {
-                settle("ack", Map.of());
+                api.delete(receive());
             }
-            api.post("/locks/" + lock + "/release", Map.of("session", session, "owner", "shop"));
+            api.post("/locks/" + lock + "/release", Map.of("session", session, "token", token));
             page.waitForTimeout(random.nextInt(150));
         }
     }
@@ -95,7 +95,7 @@ class ConsoleScreenshotsIT {
         settle("dead", Map.of("reason", "unknown VAT id"));
         settle("dead", Map.of("reason", "unknown VAT id"));
         settle("fail", Map.of("reason", "tax service timed out", "delay", "5m"));
-        console.open("queues/payments", "unknown VAT id", "tax service timed out", "dead 2");
+        console.open("queues/payments", "unknown VAT id", "tax service timed out");
         save("queue", 884);
     }
 
@@ -129,8 +129,13 @@ class ConsoleScreenshotsIT {
     }
 
     private void settle(String outcome, Map<String, String> body) {
+        api.post(receive() + '/' + outcome, body);
+    }
+
+    /** Returns the path of the receipt. */
+    private String receive() {
         var receipt = api.post("/queues/payments/receive", "{wait: '20s'}").requiredAt("/messages/0/receipt");
-        api.post("/queues/payments/receipts/" + receipt.asString() + '/' + outcome, body);
+        return "/queues/payments/receipts/" + receipt.asString();
     }
 
     private String openSession(String name) {
