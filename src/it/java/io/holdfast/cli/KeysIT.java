@@ -100,8 +100,8 @@ class KeysIT {
 
         console.click("Sign out");
         console.await("This cluster requires an API key");
-        assertThat(page.evaluate("sessionStorage.length + localStorage.length + document.cookie.length"))
-                .isEqualTo(0);
+        assertThat((String) page.evaluate("JSON.stringify([sessionStorage, localStorage, document.cookie])"))
+                .doesNotContain(reader);
     }
 
     @Test

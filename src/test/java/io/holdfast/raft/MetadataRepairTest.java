@@ -22,7 +22,7 @@ class MetadataRepairTest {
     private Path data;
 
     private List<Path> smallFiles() throws IOException {
-        try (var files = Files.walk(data)) {
+        try (var files = Files.walk(data.resolve("n1").resolve("raft"))) {
             return files.filter(file -> file.getFileName().toString().startsWith("raft-meta"))
                     .toList();
         }
