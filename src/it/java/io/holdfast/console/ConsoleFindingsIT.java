@@ -201,8 +201,7 @@ class ConsoleFindingsIT extends SecuredConsoleScenario {
                 route -> route.fulfill(new Route.FulfillOptions().setStatus(500).setBody("{}")),
                 "The node returned 500.");
         assertUnavailable(
-                route -> route.fulfill(new Route.FulfillOptions().setBody("{}")),
-                "The response is not a diagnosis.");
+                route -> route.fulfill(new Route.FulfillOptions().setBody("{}")), "The response is not a diagnosis.");
         assertUnavailable(Route::abort, "This node is not responding.");
         console.click("queues");
         console.await("All queues", UNAVAILABLE);

@@ -43,6 +43,7 @@ final class DocumentedCommands {
                 "takes minutes: BenchmarkIT measures for seconds, and BenchTest reads these options");
         reasons.put("./holdfast prove", "takes minutes to a night: what it runs are tests");
         reasons.put("python3 packages/record", "adds a release to the checkout");
+        reasons.put("npm run format ", "changes the checkout; ConsoleSourcesIT checks the same format");
         reasons.put("promtool test rules ", "needs Prometheus' tool: MonitoringFilesTest");
         reasons.put("docker ", CONTAINERS);
         reasons.put("curl -s -X DELETE http://127.0.0.1:8081/api/v1/cluster/nodes/64e5a6cf1460", FOREIGN_NODE);
