@@ -71,8 +71,6 @@ final class LargestRequests {
             }
         }
         node.succeed(post("locks/batch", acquisitions(session)));
-        node.succeed(post("locks/batch", contention(session, "S")));
-        node.succeed(post("locks/batch", contention(session, "X")));
         node.succeed(post(ENTRIES + "batch-put", items(i -> "\"value\":1")));
     }
 
@@ -82,12 +80,12 @@ final class LargestRequests {
     }
 
     /** A hundred owners of one lock, whose names take the most space in a diagram. */
-    private static String contention(String session, String mode) {
+    static RawRequest contention(String session, String mode) {
         var acquire =
-                "{\"lock\":\"%s\",\"acquire\":{\"session\":\"%s\",\"owner\":\"%s\",\"mode\":\"%s\",\"wait\":\"1h\"}}";
+                "{\"lock\":\"%s\",\"acquire\":{\"session\":\"%s\",\"owner\":\"%s\",\"mode\":\"%s\",\"wait\":\"10m\"}}";
         var padding = "&".repeat(250);
-        return "{\"poll\":\"0s\",\"operations\":"
-                + list(100, i -> acquire.formatted(padding, session, mode + i + padding, mode)) + "}";
+        var operations = list(100, i -> acquire.formatted(padding, session, mode + i + padding, mode));
+        return post("locks/batch", "{\"poll\":\"0s\",\"operations\":" + operations + "}");
     }
 
     private static String items(IntFunction<String> fields) {

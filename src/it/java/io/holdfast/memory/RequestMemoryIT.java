@@ -130,9 +130,16 @@ class RequestMemoryIT {
     @ValueSource(strings = {"dot", "mermaid"})
     @Order(2)
     void largestDiagramIsServedOrRefused(String format) {
-        sendAtOnce(AT_ONCE, RawRequest.get("wait-graph?format=" + format));
+        var owners = node.openSession();
+        node.succeed(LargestRequests.contention(owners, "S"));
+        node.succeed(LargestRequests.contention(owners, "X"));
 
-        node.succeed(RawRequest.get("locks/any"));
+        var responses = sendAtOnce(AT_ONCE, RawRequest.get("wait-graph?format=" + format));
+
+        assertThat(responses)
+                .anyMatch(
+                        response -> response.status() != 200 || response.start().contains("X0"));
+        node.succeed(RawRequest.of("DELETE", "sessions/" + owners, ""));
     }
 
     @TestFactory
