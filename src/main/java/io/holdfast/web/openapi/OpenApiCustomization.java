@@ -46,7 +46,7 @@ final class OpenApiCustomization implements OpenApiCustomizer {
             replicated by Raft.
 
             * **Routing.** Send requests to any node. Reads are linearizable on every node. A mutation that reaches a node \
-            other than the leader gets 307 with the leader's address, or is forwarded if the request has credentials or \
+            other than the leader gets 307 with the leader's address, or is forwarded if it comes from curl, or has credentials or \
             `Holdfast-Routing: forward`. Every node handles queue messages and cache entries without a redirect.
             * **Retries.** Every mutation has an `Idempotency-Key`, generated if you send none. Repeated with the same key, it \
             takes effect once and gets the same response.

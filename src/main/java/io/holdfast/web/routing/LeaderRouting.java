@@ -175,7 +175,7 @@ public final class LeaderRouting {
 
     /**
      * Whether to forward instead of redirecting. True if the client sent credentials (which a redirect would drop),
-     * requested forwarding, is a web page or may not be able to reach the leader, or if the node is configured to forward.
+     * requested forwarding, is curl or a web page, or may not be able to reach the leader, or if the node is configured to forward.
      */
     private boolean forwards(HttpServletRequest request, ClusterNode leader) {
         if (request.getHeader(HttpHeaders.AUTHORIZATION) != null
@@ -187,10 +187,16 @@ public final class LeaderRouting {
         if (preference == null) {
             return properties.routing() == EdgeProperties.Mode.FORWARD
                     || ProxyHeaders.isProxied(request)
+                    || takesRedirectForSuccess(request)
                     || request.getHeader(HttpHeaders.ORIGIN) != null
                     || (isLoopback(leader.client().getHost()) && !isLoopback(request.getServerName()));
         }
         return "forward".equalsIgnoreCase(preference);
+    }
+
+    /** Without {@code -L}, which a request does not reveal, {@code curl -f .../acquire && ./job} would run without the lock. */
+    private static boolean takesRedirectForSuccess(HttpServletRequest request) {
+        return String.valueOf(request.getHeader(HttpHeaders.USER_AGENT)).startsWith("curl/");
     }
 
     /** Does not resolve the name, because a client has chosen it. */
@@ -202,7 +208,7 @@ public final class LeaderRouting {
         var location = PathPrefix.urlAt(leader.client(), bufferedRequest);
         return Problem.of(
                         ProblemType.NOT_LEADER,
-                        leader.node() + " leads: repeat the request there (curl -L does), or send " + Api.ROUTING
+                        leader.node() + " leads: repeat the request there, or send " + Api.ROUTING
                                 + ": forward to have it forwarded")
                 .with("leader", leader.node())
                 .with("location", location)

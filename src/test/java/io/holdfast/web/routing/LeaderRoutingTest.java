@@ -142,7 +142,8 @@ class LeaderRoutingTest {
         "Authorization, Basic YTpi",
         "X-Api-Key, secret",
         "Cookie, session=1",
-        "Origin, http://localhost:3000"
+        "Origin, http://localhost:3000",
+        "User-Agent, curl/8.14.1"
     })
     void followerForwardsForClientsThatCannotFollowRedirects(String header, String value) throws Exception {
         consensus.follow(n2.clusterNode());
