@@ -124,9 +124,18 @@ public final class GreetingExchange {
         // Without a link report, which would count this node as running while its port is still closed.
         var round = new Round(own(self, false, List.of()), voters, true);
         // The first connections of a starting process may need the whole timeout.
-        if (!round.greetAll(peerDirectory.allAddresses()).join()) {
-            round.greetAll(peerDirectory.allAddresses()).join();
+        if (!greetAndCheckLevels(round)) {
+            var _ = greetAndCheckLevels(round);
         }
+    }
+
+    /** Returns whether any node has responded to the greeting. */
+    private boolean greetAndCheckLevels(Round round) {
+        var addresses = peerDirectory.allAddresses();
+        var checks = addresses.stream().map(this::refuseIfOutdated).toList();
+        boolean isAnswered = round.greetAll(addresses).join();
+        checks.forEach(CompletableFuture::join);
+        return isAnswered;
     }
 
     /** Notes the groups in which a leader reaches this node; called every second. */
@@ -230,8 +239,6 @@ public final class GreetingExchange {
         private CompletableFuture<Boolean> greet(String address) {
             return send(address, own, TIMEOUT_MILLIS)
                     .thenAccept(response -> onResponse(address, response))
-                    .runAfterBoth(
-                            isAtStart ? refuseIfOutdated(address) : CompletableFuture.completedFuture(null), () -> {})
                     .handle((_, failure) -> {
                         if (failure != null) {
                             LOG.debug("the greeting of {} has failed: {}", address, failure.toString());
@@ -271,14 +278,16 @@ public final class GreetingExchange {
         }
     }
 
-    private CompletableFuture<Void> refuseIfOutdated(String address) {
+    /** A node that does not respond is not refused. */
+    private CompletableFuture<?> refuseIfOutdated(String address) {
         return peerClients
                 .ask(address, new PeerRequest.Features(), TIMEOUT_MILLIS)
                 .thenAccept(response -> {
                     if (response instanceof PeerResponse.Features theirs && theirs.level() < FeatureBound.RELEASED) {
                         local.refuse(theirs.node() + " at " + address + ' ' + OUTDATED);
                     }
-                });
+                })
+                .exceptionally(_ -> null);
     }
 
     private void yieldTo(String address) {
