@@ -6,6 +6,7 @@ import io.holdfast.cache.access.DirectEntryAccess;
 import io.holdfast.cache.access.EntryAccess;
 import io.holdfast.cache.access.EntryRelay;
 import io.holdfast.cache.access.EntryRouter;
+import io.holdfast.cache.access.OldestVictims;
 import io.holdfast.cache.access.ReadConsistency;
 import io.holdfast.cache.access.VictimSelection;
 import io.holdfast.cluster.DataGroupReply;
@@ -83,7 +84,7 @@ public class EdgeApplication {
 
     @Bean
     VictimSelection victimSelection() {
-        return VictimSelection.BY_WRITE_ORDER;
+        return new OldestVictims();
     }
 
     @Bean

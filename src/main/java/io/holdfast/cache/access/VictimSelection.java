@@ -1,19 +1,12 @@
 package io.holdfast.cache.access;
 
 import io.holdfast.cache.CacheCommand.Victim;
-import io.holdfast.cache.CacheLimits;
 import io.holdfast.cache.CacheName;
-import io.holdfast.cache.CacheQuery;
 import io.holdfast.cluster.DataGroup;
 import java.util.List;
 
 /** The port for choosing the entries to evict from a partition. */
 public interface VictimSelection {
-
-    /** Selects the least recently written entries, which every version of the server can do. */
-    VictimSelection BY_WRITE_ORDER =
-            (group, cache, minimum) -> group.ask(new CacheQuery.SelectVictims(cache, CacheLimits.EVICTION_MAX, minimum))
-                    .victims();
 
     /**
      * Returns the victims for one eviction command.

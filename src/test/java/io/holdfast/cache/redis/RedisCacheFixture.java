@@ -26,10 +26,10 @@ import io.holdfast.cache.access.DirectEntryAccess;
 import io.holdfast.cache.access.EntryAccess;
 import io.holdfast.cache.access.EntryRouter;
 import io.holdfast.cache.access.LookupLeases;
+import io.holdfast.cache.access.OldestVictims;
 import io.holdfast.cache.access.ReadConsistency;
 import io.holdfast.cache.access.ReadResult;
 import io.holdfast.cache.access.ReadThrough;
-import io.holdfast.cache.access.VictimSelection;
 import io.holdfast.cache.catalog.CacheCatalogCommand;
 import io.holdfast.cache.catalog.CacheCatalogResult.Defined;
 import io.holdfast.cache.partition.CachePrimitive;
@@ -94,7 +94,7 @@ final class RedisCacheFixture implements AutoCloseable {
                 new RedisCalls(factory), CircuitBreaker.of("cache", WriteBackConfiguration.breaker()), properties);
         keys = store.keys(cluster);
         writeBack = new WriteBack(
-                consensus, groups, store, VictimSelection.BY_WRITE_ORDER, properties, new SimpleMeterRegistry());
+                consensus, groups, store, new OldestVictims(), properties, new SimpleMeterRegistry());
         backing = new RedisBackingStore(consensus, store, outcomes);
         var entryRouter = new EntryRouter(groups);
         entryAccess = new ReadThrough(new DirectEntryAccess(entryRouter), entryRouter, backing);

@@ -9,7 +9,7 @@ import io.holdfast.cache.CacheLimits;
 import io.holdfast.cache.CacheName;
 import io.holdfast.cache.CacheQuery.SelectVictims;
 import io.holdfast.cache.CacheQueryResult.Victims;
-import io.holdfast.cache.access.VictimSelection;
+import io.holdfast.cache.access.OldestVictims;
 import io.holdfast.cluster.DataGroup;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ class EvictionTest {
         var none = new Victims(List.of());
         var router = mock(CacheRouter.class);
         var group = mock(DataGroup.class);
-        var eviction = new Eviction(router, VictimSelection.BY_WRITE_ORDER);
+        var eviction = new Eviction(router, new OldestVictims());
         when(router.group(0)).thenReturn(group);
         when(group.ask(select))
                 .thenAnswer(_ -> {
