@@ -18,9 +18,9 @@ COPY cli cli
 COPY docs/openapi.json docs/
 # The commit that the server reports; the build context has no .git.
 ARG REVISION=""
-RUN if [ -f prebuilt.jar ]; then install -D prebuilt.jar target/holdfast.jar; else sh mvnw -B -ntp -q -Pquick package "-Dholdfast.commit=$REVISION"; fi
+RUN if [ -f prebuilt.jar ]; then install -D prebuilt.jar target/holdfast-layers.jar; else sh mvnw -B -ntp -q -Pquick package "-Dholdfast.commit=$REVISION"; fi
 COPY docker/trim ./
-RUN java -Djarmode=tools -jar target/holdfast.jar extract --layers --destination layers \
+RUN java -Djarmode=tools -jar target/holdfast-layers.jar extract --layers --destination layers --application-filename holdfast.jar \
     && sh trim layers/dependencies/lib
 
 FROM eclipse-temurin:25-jre AS node

@@ -16,7 +16,7 @@ prepare_tour() {
 
   TOUR=$(mktemp -d "${TMPDIR:-/tmp}/holdfast-demo.XXXXXX")
   TOUR=$(cd "$TOUR" && pwd)
-  ROOT=$TOUR STATE=$TOUR/.holdfast UNPACKED=$TOUR/.holdfast/unpacked REDIS_PID=""
+  ROOT=$TOUR STATE=$TOUR/.holdfast REDIS_PID=""
   # A signal may arrive while output is redirected.
   exec 4>&2
   trap 'end_tour >&4 2>&4' EXIT

@@ -4,7 +4,6 @@ import io.holdfast.cluster.NameCache;
 import io.holdfast.startup.DisposableNode;
 import io.holdfast.startup.JarCommands;
 import io.holdfast.startup.MachineCheck;
-import io.holdfast.startup.NestedJar;
 import io.holdfast.startup.StartFailure;
 import io.holdfast.startup.StartupCompilation;
 import io.holdfast.startup.UnsafeAccess;
@@ -25,7 +24,7 @@ public class HoldfastApplication {
 
     private static final int JAVA_VERSION = 25;
 
-    public static void main(String[] args) throws ReflectiveOperationException {
+    public static void main(String[] args) {
         if (Runtime.version().feature() < JAVA_VERSION) {
             System.err.printf(
                     "holdfast: Java %d or later is required, but %s is Java %d%n",
@@ -36,20 +35,11 @@ public class HoldfastApplication {
         }
         UnsafeAccess.suppressWarning();
         JarCommands.run(List.of(args), System.out, System.err).ifPresent(System::exit);
-        var loader = NestedJar.replacementLoader(List.of(args), System.err);
-        if (loader.isPresent()) {
-            Thread.currentThread().setContextClassLoader(loader.get());
-            loader.get()
-                    .loadClass(HoldfastApplication.class.getName())
-                    .getMethod("main", String[].class)
-                    .invoke(null, (Object) args);
-            return;
-        }
         NameCache.configure();
         try {
             var application = new SpringApplication(HoldfastApplication.class);
             application.addListeners(new MachineCheck());
-            DisposableNode.configure(application, System.out, System.err);
+            DisposableNode.configure(application, System.out, System.err, System::exit);
             StartupCompilation.limitDuring(() -> application.run(args));
         } catch (RuntimeException e) {
             endWithCode(e);

@@ -7,7 +7,9 @@ import io.holdfast.fixture.Launcher.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class LauncherFilesTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final String ARCHIVE = ".holdfast/classes.jsa";
 
     @TempDir
     private Path home;
@@ -42,29 +45,59 @@ class LauncherFilesTest {
     }
 
     @Test
-    void nodesGetTheOptionsOfTheJarAndNoCommandWaitsForTheArchive() throws IOException {
-        succeeded("up", "--nodes", "1");
-        assertThat(cacheOf("n1")).isEqualTo("cache: -XX:DumpLoadedClassList=a b");
+    void oneNodeWritesTheArchiveAndAllUseItUntilTheJarChanges() throws IOException {
+        succeeded("up");
+        assertThat(cacheOf("n1")).isEqualTo("cache: -XX:SharedArchiveFile=" + ARCHIVE);
+        assertThat(cacheOf("n3")).isEqualTo("cache: none");
+        succeeded("down");
+        var archive = Files.createFile(home.resolve(ARCHIVE));
 
-        assertThat(succeeded("down")).contains("is being written in the background");
-        var pid = Files.readString(home.resolve(".holdfast/archiver/pid")).strip();
-        var archiver = ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
         succeeded("up");
         succeeded("down");
-        assertThat(archiver.isAlive()).isTrue();
+        assertThat(cacheOf("n3")).isEqualTo(cacheOf("n1"));
 
-        succeeded("clean");
-        assertThat(archiver.isAlive()).isFalse();
+        Files.writeString(home.resolve("target/holdfast.jar"), "no JAR");
+        succeeded("up");
+        assertThat(archive).doesNotExist();
     }
 
     @Test
-    void failureToUnpackTheJarIsReported() {
-        launcher.set("STUB_DISK", "full");
+    void archiveThatTheJvmRejectsIsDeleted() throws IOException {
+        succeeded("up", "--nodes", "1");
+        succeeded("down");
+        var archive = Files.writeString(home.resolve(ARCHIVE), "damaged");
 
-        var up = launcher.run(TIMEOUT, "up", "--nodes", "1");
+        succeeded("up");
 
-        assertThat(up.exitCode()).isOne();
-        assertThat(up.output()).contains("cannot unpack the server's jar", "No space left on device");
+        assertThat(archive).doesNotExist();
+    }
+
+    @Test
+    void archiveOfAFailedStartIsDeleted() throws IOException {
+        succeeded("up", "--nodes", "1");
+        succeeded("down");
+        launcher.set("STUB_NODE", "refused");
+
+        for (var command : List.of("up", "start n1")) {
+            var archive = Files.createFile(home.resolve(ARCHIVE));
+
+            assertThat(launcher.run(TIMEOUT, command.split(" ")).output()).contains("configuration refused");
+            assertThat(archive).doesNotExist();
+        }
+    }
+
+    @Test
+    void nodeWithAnAotCacheGetsNoArchiveAndAJarWithTheOriginalTime() throws IOException {
+        var time = FileTime.fromMillis(1_000_000);
+        var jar = Files.setLastModifiedTime(home.resolve("stub.jar"), time);
+        launcher.set("HOLDFAST_JAR", jar.toString());
+        launcher.set("HOLDFAST_JAVA_OPTS", "-XX:AOTCache=own.aot");
+
+        succeeded("up", "--nodes", "1");
+
+        assertThat(cacheOf("n1")).isEqualTo("cache: none");
+        assertThat(Files.getLastModifiedTime(home.resolve(".holdfast/holdfast.jar")))
+                .isEqualTo(time);
     }
 
     /** The wrapper is not executable, as after unpacking a ZIP file. */

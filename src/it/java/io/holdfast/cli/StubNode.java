@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * <li>{@code STUB_NODE=another}: another cluster is using the node's port
  * <li>{@code STUB_NODE=slow}: shutdown takes several seconds
  * <li>{@code STUB_NODE=stuck}: shutdown takes minutes
- * <li>{@code STUB_DISK=full}: the jar cannot be unpacked
+ * <li>{@code STUB_NODE=refused}: the start fails
  * </ul>
  */
 final class StubNode {
@@ -43,10 +43,13 @@ final class StubNode {
                 InetAddress.getLoopbackAddress(), Integer.parseInt(option("--server.port=", arguments)));
         System.out.println("cache: "
                 + Stream.of(arguments)
-                        .filter(argument -> argument.startsWith("-XX:DumpLoadedClassList="))
+                        .filter(argument -> argument.startsWith("-XX:SharedArchiveFile="))
                         .findFirst()
                         .orElse("none"));
         System.out.println("data groups: " + System.getenv("HOLDFAST_DATA_GROUPS"));
+        if ("refused".equals(System.getenv("STUB_NODE"))) {
+            System.exit(78);
+        }
         Thread.sleep(START_MILLIS);
         long pid = another ? 1 : ProcessHandle.current().pid();
         var server = HttpServer.create(address, 50);
@@ -73,18 +76,13 @@ final class StubNode {
         }
     }
 
-    /** Creates a fake Java home whose {@code java} runs this class instead of a jar, and never finishes an archive. */
+    /** Creates a fake Java home whose {@code java} runs this class instead of a jar. It accepts only empty archives. */
     static Path javaHome(Path directory) throws IOException {
         var java = Files.createDirectories(directory.resolve("bin")).resolve("java");
         Files.writeString(directory.resolve("release"), "JAVA_VERSION=\"25\"\n");
         Files.writeString(java, """
                 #!/bin/sh
-                case "${STUB_DISK:-} $*" in
-                  full*LauncherCache*) echo No space left on device >&2; exit 1 ;;
-                  *LauncherCache*options)
-                    mkdir -p "$8" && printf '%%s\\n' '-XX:DumpLoadedClassList=a b' -jar copy >"$8/options"; exit ;;
-                  *LauncherCache*archive) while [ -d "$8" ]; do sleep 0.1; done; exit 1 ;;
-                esac
+                if [ "$1" = -Xshare:on ]; then exec test ! -s "${3#*=}"; fi
                 exec '%s/bin/java' -Xshare:auto -XX:TieredStopAtLevel=1 "$1" -cp '%s' %s "$@"
                 """.formatted(
                         System.getProperty("java.home"),

@@ -13,10 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.jar.JarFile;
 
 /**
- * The packaged jar, prepared for fast startup: unpacked, with an AOT cache from a short cluster run. Startup then
- * takes a third of the CPU time of the plain jar. {@code -Dholdfast.processes.plain=true} uses the plain jar.
+ * The packaged jar, prepared for fast startup with an AOT cache from a short cluster run. Startup then takes
+ * a third of the CPU time of the plain jar. {@code -Dholdfast.processes.plain=true} uses the plain jar.
  */
 public record PackagedJar(Path path, List<String> jvmOptions) {
 
@@ -34,7 +35,7 @@ public record PackagedJar(Path path, List<String> jvmOptions) {
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow");
 
-    private static final Duration UNPACK_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration EXTRACT_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration TRAINING_TIMEOUT = Duration.ofMinutes(5);
     private static final int TRAINING_WRITES = 30;
     private static final String CACHE = "classes.aot";
@@ -55,14 +56,14 @@ public record PackagedJar(Path path, List<String> jvmOptions) {
         }
         // Tests run in several JVMs; only one of them prepares the jar.
         try (var lock = FileChannel.open(
-                        plain.resolveSibling("unpacked.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                        plain.resolveSibling("prepared.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 var _ = lock.lock()) {
-            var directory = plain.resolveSibling("unpacked-" + Files.size(plain) + "-"
+            var directory = plain.resolveSibling("prepared-" + Files.size(plain) + "-"
                     + Files.getLastModifiedTime(plain).toMillis());
             var jar = directory.resolve(plain.getFileName());
             if (!Files.exists(directory.resolve(CACHE))) {
                 Node.delete(directory);
-                unpack(plain, directory);
+                install(plain, directory);
                 train(jar, directory.resolve(CACHE));
             }
             return new PackagedJar(jar, with(JVM_OPTIONS, "-XX:AOTCache=" + directory.resolve(CACHE)));
@@ -71,9 +72,9 @@ public record PackagedJar(Path path, List<String> jvmOptions) {
         }
     }
 
-    /** Unpacks a released jar whose few starts would not repay the training. Its bytecode is not verified again. */
+    /** Installs a released jar whose few starts would not repay the training. Its bytecode is not verified again. */
     public static PackagedJar untrained(Path file, Path directory) throws IOException {
-        unpack(file, directory);
+        install(file, directory);
         return new PackagedJar(
                 directory.resolve(file.getFileName()),
                 with(JVM_OPTIONS, "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
@@ -83,7 +84,14 @@ public record PackagedJar(Path path, List<String> jvmOptions) {
         return new PackagedJar(path, with(jvmOptions, option));
     }
 
-    private static void unpack(Path plain, Path directory) throws IOException {
+    /** Copies a flat jar, and extracts the nested jar of an earlier release. */
+    private static void install(Path plain, Path directory) throws IOException {
+        try (var jar = new JarFile(plain.toFile())) {
+            if (jar.getEntry("BOOT-INF/") == null) {
+                Files.copy(plain, Files.createDirectories(directory).resolve(plain.getFileName()));
+                return;
+            }
+        }
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var tool = new ProcessBuilder(
                         java, "-Djarmode=tools", "-jar", plain.toString(), "extract", "--destination", "" + directory)
@@ -91,9 +99,9 @@ public record PackagedJar(Path path, List<String> jvmOptions) {
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try {
-            if (!tool.waitFor(UNPACK_TIMEOUT.toSeconds(), TimeUnit.SECONDS) || tool.exitValue() != 0) {
+            if (!tool.waitFor(EXTRACT_TIMEOUT.toSeconds(), TimeUnit.SECONDS) || tool.exitValue() != 0) {
                 tool.destroyForcibly();
-                throw new IOException("cannot unpack " + plain);
+                throw new IOException("cannot extract " + plain);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

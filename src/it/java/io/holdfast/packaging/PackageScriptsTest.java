@@ -19,8 +19,8 @@ class PackageScriptsTest {
         var repository = new ScratchRepository(home, "packages cli/holdfast");
 
         var missing = repository.run(script);
-        var incomplete =
-                repository.run("mkdir target; git archive --format=zip HEAD >target/holdfast.jar; packages/check-jar");
+        var incomplete = repository.run(
+                "mkdir target; git archive --format=zip HEAD >target/holdfast-layers.jar; packages/check-jar");
 
         assertThat(missing.exitCode()).isOne();
         assertThat(missing.output()).endsWith("is missing: run ./mvnw package -Pquick first");

@@ -64,15 +64,18 @@ class DisposableNodeIT {
         assertThat(work.resolve("real")).doesNotExist();
         parent.destroyForcibly();
         awaitCleanup();
+        assertThat(Path.of(environment.get(CACHE), "disposable.jsa")).isNotEmptyFile();
     }
 
     @Test
     void killedCommandLeavesNothingBehind() throws Exception {
+        useEmptyDefaultCache();
         var command = startUntilTheNodeRuns();
 
         command.destroyForcibly();
 
         awaitCleanup();
+        assertThat(work.resolve("holdfast")).isEmptyDirectory();
     }
 
     @Test
@@ -82,6 +85,23 @@ class DisposableNodeIT {
         terminate(startUntilTheNodeRuns());
 
         assertThat(read("err")).contains("set " + CACHE + " to a writable directory");
+    }
+
+    @Test
+    void neitherADamagedArchiveNorThatOfAFailedStartRemains() throws Exception {
+        useEmptyDefaultCache();
+        Files.writeString(Files.createDirectory(work.resolve("holdfast")).resolve("disposable.jsa"), "damaged");
+
+        var refused = start("exec \"$@\" --holdfast.misspelled=true");
+
+        assertThat(refused.waitFor(TIMEOUT)).isTrue();
+        assertThat(refused.exitValue()).as(read("err")).isEqualTo(78);
+        assertThat(work.resolve("holdfast")).isEmptyDirectory();
+    }
+
+    private void useEmptyDefaultCache() {
+        environment.put(CACHE, "");
+        environment.put("XDG_CACHE_HOME", work.toString());
     }
 
     /** @param script a shell script, whose arguments are the command */

@@ -3,9 +3,7 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Lane;
-import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.PackagedJar;
-import io.holdfast.harness.ProcessCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,12 +29,5 @@ class PackagedJarIT {
 
         assertThat(process.inputReader().readAllAsString()).contains("Starts a Holdfast node");
         assertThat(process.waitFor()).isZero();
-    }
-
-    @Test
-    void aNodeFromTheExtractedJarDoesNotAdviseExtraction() {
-        try (var cluster = ProcessCluster.open(ClusterPlan.of("extracted", 1).asProcesses())) {
-            assertThat(cluster.logs("n1")).contains("starting version=").doesNotContain("the jar is not extracted");
-        }
     }
 }

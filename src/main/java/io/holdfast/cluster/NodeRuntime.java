@@ -49,9 +49,12 @@ public record NodeRuntime(InstantSource clock, long heapBytes, Supplier<Socket> 
         halt(code);
     }
 
-    /** {@link Runtime#halt} runs the destructors of RocksDB, which wait for its threads, and so for a hung disk. */
+    /**
+     * Ends the process at once. {@link Runtime#halt} writes a class archive if one is due, and runs the destructors of
+     * RocksDB, which wait for its threads, and so for a hung disk.
+     */
     @SuppressWarnings("restricted")
-    private static void halt(int code) {
+    public static void halt(int code) {
         try {
             var linker = Linker.nativeLinker();
             linker.downcallHandle(

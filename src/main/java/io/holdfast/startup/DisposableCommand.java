@@ -1,27 +1,34 @@
 package io.holdfast.startup;
 
+import io.holdfast.files.PrivateFiles;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.SpringApplication;
 
 /**
  * Runs a node for the tests of an application, on free ports and in a temporary directory. The node is a child process
- * ({@link DisposableNode}), because a running JVM can neither adopt a {@link ClassArchive} nor drop its environment.
+ * ({@link DisposableNode}), because a running JVM can neither adopt a class archive nor drop its environment.
  */
 final class DisposableCommand {
 
     static final String NAME = "disposable";
 
     private static final String CACHE_VARIABLE = "HOLDFAST_DISPOSABLE_CACHE";
+    private static final String ARCHIVE = "disposable.jsa";
 
     /** Properties that could connect the node to real data, without dashes and in lower case. */
     private static final Pattern RESERVED = Pattern.compile("server\\.address|spring\\.(config\\..*|application\\.json)"
@@ -65,63 +72,93 @@ final class DisposableCommand {
         }
     }
 
-    /** Only the executable jar is unpacked; any other class path is used as it is. */
     private int run() throws IOException, InterruptedException {
         var classPath = System.getProperty("java.class.path");
-        if (!NestedJar.isInUse()) {
-            return supervise(classPath, null);
+        if (!isFlatJar()) {
+            return supervise(
+                    List.of("--enable-native-access=ALL-UNNAMED", "-cp", classPath, "io.holdfast.HoldfastApplication"),
+                    null);
         }
-        var cached = unpackIntoCache(Path.of(classPath));
-        // The workspace can be deleted at any time, which on Windows requires that this process has no file open in it.
-        if (cached == null) {
-            Path jar;
-            try (var temporary = UnpackedJar.open(Path.of(classPath), workspace.directory())) {
-                jar = temporary.jar();
-            }
-            return supervise(jar.toString(), null);
+        var jar = workspace.copyJar(Path.of(classPath)).toString();
+        var archive = archive();
+        // The JVM writes a missing archive when it exits, but replaces neither a damaged one nor that of another jar.
+        if (archive != null && Files.exists(archive) && !isUsable(archive, jar)) {
+            var _ = archive.toFile().delete();
         }
-        try (cached) {
-            return supervise(cached.jar().toString(), new ClassArchive(cached, DisposableWorkspace.JVM_OPTIONS));
-        }
+        // The manifest enables native access. The option would conflict with the JDK's own class archive.
+        return supervise(List.of("-jar", jar), archive);
     }
 
-    /** Returns null if the cache is turned off, or cannot be written. */
-    private @Nullable UnpackedJar unpackIntoCache(Path jar) {
+    private boolean isUsable(Path archive, String jar) throws IOException, InterruptedException {
+        var check = List.of(
+                "-Xshare:on", "-XX:+VerifySharedSpaces", "-XX:SharedArchiveFile=" + archive, "-cp", jar, "-version");
+        return workspace.startJava(check, Redirect.DISCARD).waitFor() == 0;
+    }
+
+    /** The image and the packages have a file for each library. */
+    private static boolean isFlatJar() {
+        return DisposableCommand.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .equals(SpringApplication.class.getProtectionDomain().getCodeSource());
+    }
+
+    /** Returns the file in which the JVM archives the node's classes; null if the cache is off or unusable. */
+    private @Nullable Path archive() {
         var chosen = System.getenv().getOrDefault(CACHE_VARIABLE, "");
+        if (chosen.equals("off")) {
+            return null;
+        }
         try {
-            return switch (chosen) {
-                case "off" -> null;
-                case "" -> CacheLocations.unpack(jar, List.of(), System.getenv());
-                default -> UnpackedJar.open(jar, Files.createDirectories(Path.of(chosen)));
-            };
-        } catch (IOException e) {
-            warnOfCache(e);
+            var directory = chosen.isEmpty() ? defaultCache() : Files.createDirectories(Path.of(chosen));
+            if (!Files.isWritable(directory)) {
+                throw new AccessDeniedException(directory.toString());
+            }
+            return directory.resolve(ARCHIVE);
+        } catch (IOException | InvalidPathException e) {
+            err.println("holdfast: the startup cache cannot be written, so starts are slower (" + e + "); set "
+                    + CACHE_VARIABLE + " to a writable directory, or to \"off\"");
             return null;
         }
     }
 
-    private void warnOfCache(IOException cause) {
-        err.println("holdfast: the startup cache cannot be written, so starts are slower (" + cause + "); set "
-                + CACHE_VARIABLE + " to a writable directory, or to \"off\"");
+    private Path defaultCache() throws IOException {
+        var chosen = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
+        var caches = chosen.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(chosen);
+        // The home of a user without a name is "?".
+        if (!caches.isAbsolute()) {
+            throw new IOException(caches + " is not an absolute path");
+        }
+        var directory = PrivateFiles.createDirectories(caches.resolve("holdfast"));
+        // The archive contains code that the node runs.
+        if (!Files.getOwner(directory, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(workspace.directory()))) {
+            throw new IOException(directory + " belongs to another user");
+        }
+        return directory;
     }
 
-    private int supervise(String classPath, @Nullable ClassArchive archive) throws IOException, InterruptedException {
+    /** @param program the arguments of {@code java} that name the code to run */
+    private int supervise(List<String> program, @Nullable Path archive) throws IOException, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             var ports = Ports.free();
-            var arguments = new ArrayList<>(archive == null ? List.of() : List.of(archive.jvmOption()));
-            arguments.addAll(arguments(classPath, ports, Files.createTempDirectory(workspace.directory(), "data")));
-            var node = workspace.startJava(arguments);
+            var arguments = new ArrayList<String>();
+            if (archive != null) {
+                arguments.addAll(List.of("-XX:+AutoCreateSharedArchive", "-XX:SharedArchiveFile=" + archive));
+            }
+            arguments.addAll(arguments(program, ports, Files.createTempDirectory(workspace.directory(), "data")));
+            long archivedAt = archive == null ? 0 : archive.toFile().lastModified();
+            var node = workspace.startJava(arguments, Redirect.INHERIT);
             var url = node.inputReader(StandardCharsets.UTF_8).readLine();
             if (url != null) {
-                // Before the URL is printed: a short test run would otherwise always end the work prematurely.
-                if (archive != null && !archive.exists()) {
-                    write(archive);
-                }
                 out.println(url);
                 // A broken pipe reveals a parent that ended before this process could identify it.
                 return out.checkError() ? 1 : node.waitFor();
             }
             int code = node.waitFor();
+            // The JVM would keep using the archive of a failed start, which lacks most classes.
+            if (archive != null && archive.toFile().lastModified() != archivedAt) {
+                var _ = archive.toFile().delete();
+            }
             // Another process may have bound a port while the node was starting.
             if (attempt == ATTEMPTS || ports.areFree()) {
                 return code;
@@ -129,26 +166,15 @@ final class DisposableCommand {
         }
     }
 
-    private void write(ClassArchive archive) throws InterruptedException {
-        err.println("holdfast: archiving the loaded classes, which shortens later starts");
-        try {
-            archive.write(workspace::runJava);
-        } catch (IOException e) {
-            warnOfCache(e);
-        }
-    }
-
     /** The defaults are system properties, so that the caller's settings override them. */
-    private List<String> arguments(String classPath, Ports ports, Path data) {
+    private List<String> arguments(List<String> program, Ports ports, Path data) {
         var arguments = new ArrayList<>(List.of(
-                "-cp",
-                classPath,
                 "-D" + DisposableNode.DIRECTORY + "=" + workspace.directory(),
                 "-Dspring.config.location=classpath:/application.yaml",
                 "-Dserver.port=" + ports.http(),
                 "-Dholdfast.node.peer-port=" + ports.peer(),
-                "-Dholdfast.node.data-dir=" + data,
-                "io.holdfast.HoldfastApplication"));
+                "-Dholdfast.node.data-dir=" + data));
+        arguments.addAll(program);
         arguments.addAll(settings);
         return arguments;
     }

@@ -3,7 +3,6 @@ package io.holdfast.startup;
 import io.holdfast.cluster.NodeRuntime;
 import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntConsumer;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -30,20 +30,26 @@ public final class DisposableNode implements ApplicationListener<ApplicationRead
     private static final int DELETE_ATTEMPTS = 10;
 
     private final PrintStream command;
+    private volatile boolean ready;
 
     private DisposableNode(PrintStream command) {
         this.command = command;
     }
 
-    /** Has no effect on an ordinary node. */
-    public static void configure(SpringApplication application, PrintStream out, PrintStream err) {
+    /**
+     * Has no effect on an ordinary node.
+     *
+     * @param exit ends the JVM without the timeout of {@link NodeRuntime#exit}, which a class archive can exceed
+     */
+    public static void configure(SpringApplication application, PrintStream out, PrintStream err, IntConsumer exit) {
         var directory = System.getProperty(DIRECTORY);
         if (directory != null) {
-            application.addListeners(new DisposableNode(out));
+            var node = new DisposableNode(out);
+            application.addListeners(node);
             System.setOut(err);
             // A graceful shutdown would write to the deleted directory.
             application.setRegisterShutdownHook(false);
-            Thread.ofPlatform().daemon().start(() -> endWithCommand(Path.of(directory)));
+            Thread.ofPlatform().daemon().start(() -> node.endWithCommand(Path.of(directory), exit));
         }
     }
 
@@ -58,6 +64,7 @@ public final class DisposableNode implements ApplicationListener<ApplicationRead
         while (!isReady(health)) {
             LockSupport.parkNanos(READINESS_CHECK_INTERVAL.toNanos());
         }
+        ready = true;
         var environment = context.getEnvironment();
         var ssl = Binder.get(environment).bind("server.ssl", Ssl.class);
         var scheme = ssl.isBound() && ssl.get().isEnabled() ? "https" : "http";
@@ -71,12 +78,15 @@ public final class DisposableNode implements ApplicationListener<ApplicationRead
         return readiness != null && readiness.getStatus().equals(Status.UP);
     }
 
-    /** Standard input ends only if the command was killed, and so could not clean up. */
-    private static void endWithCommand(Path directory) {
+    /** The command sends a byte to end the node. If it was killed, standard input ends instead. */
+    private void endWithCommand(Path directory, IntConsumer exit) {
         try {
-            System.in.transferTo(OutputStream.nullOutputStream());
+            if (System.in.read() >= 0 && ready) {
+                // The JVM now writes the class archive if one is due, and the command deletes the directory.
+                exit.accept(0);
+            }
         } catch (IOException _) {
-            // A broken pipe has the same meaning.
+            // A broken pipe also means that the command was killed.
         }
         for (int attempt = 0; attempt < DELETE_ATTEMPTS; attempt++) {
             // Continues after a failure, because Windows does not delete some files of a running process.
@@ -86,6 +96,7 @@ public final class DisposableNode implements ApplicationListener<ApplicationRead
                 // The node has created or removed a file meanwhile.
             }
         }
-        NodeRuntime.PROCESS.exit().accept(0);
+        // An exit could archive the few classes of an unfinished start.
+        NodeRuntime.halt(0);
     }
 }

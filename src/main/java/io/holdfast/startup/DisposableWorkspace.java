@@ -2,23 +2,32 @@ package io.holdfast.startup;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 import org.springframework.util.FileSystemUtils;
 
 /** Owns the directory and the JVMs of a disposable node, and discards them when this process or its parent ends. */
 final class DisposableWorkspace implements AutoCloseable {
 
-    static final String JAVA =
+    private static final String JAVA =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     private static final Duration PARENT_CHECK_INTERVAL = Duration.ofMillis(200);
+
+    /** The Java client kills a command that has not ended after ten seconds, so its files must be deleted sooner. */
+    private static final Duration DELETION_DELAY_MAX = Duration.ofSeconds(7);
 
     /** Spring reads every variable as a property, and those of the application under test are not for the node. */
     private static final Pattern INHERITED_VARIABLES =
@@ -27,7 +36,7 @@ final class DisposableWorkspace implements AutoCloseable {
     private static final Pattern INHERITED_OPTIONS = Pattern.compile("-Xmx.*|-Djavax\\.net\\.ssl\\..*");
 
     /** Favors a fast start over throughput, and keeps the JVM's messages off standard output. */
-    static final List<String> JVM_OPTIONS = List.of(
+    private static final List<String> JVM_OPTIONS = List.of(
             "-Xmx512m",
             "-XX:InitialRAMPercentage=5",
             "-XX:+UseSerialGC",
@@ -37,9 +46,11 @@ final class DisposableWorkspace implements AutoCloseable {
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:-UsePerfData",
             "-XX:+DisplayVMOutputToStderr",
+            // A crash leaves no files in the user's project. JDK 25.0.3 can crash just after writing a class archive.
+            "-XX:+ErrorFileToStderr",
+            "-XX:-CreateCoredumpOnCrash",
             "-Xlog:disable",
-            "-Xlog:all=error:stderr",
-            "--enable-native-access=ALL-UNNAMED");
+            "-Xlog:all=error:stderr");
 
     private final Path directory;
     private final PrintStream err;
@@ -72,8 +83,24 @@ final class DisposableWorkspace implements AutoCloseable {
         return directory;
     }
 
+    /**
+     * Copies the jar, which its owner may replace or delete while the node runs. The JVM recognizes the jar of a class
+     * archive by its size and time, so the copy's time is its checksum.
+     *
+     * @throws InterruptedException if this workspace has been closed
+     */
+    synchronized Path copyJar(Path jar) throws IOException, InterruptedException {
+        requireOpen();
+        var copy = directory.resolve("holdfast.jar");
+        try (var content = new CheckedInputStream(Files.newInputStream(jar), new CRC32())) {
+            Files.copy(content, copy);
+            return Files.setLastModifiedTime(
+                    copy, FileTime.from(content.getChecksum().getValue(), TimeUnit.SECONDS));
+        }
+    }
+
     /** @throws InterruptedException if this workspace has been closed */
-    synchronized Process startJava(List<String> arguments) throws IOException, InterruptedException {
+    synchronized Process startJava(List<String> arguments, Redirect errors) throws IOException, InterruptedException {
         requireOpen();
         var command = new ArrayList<String>();
         command.add(JAVA);
@@ -83,7 +110,7 @@ final class DisposableWorkspace implements AutoCloseable {
                 .filter(INHERITED_OPTIONS.asMatchPredicate())
                 .forEach(command::add);
         command.addAll(arguments);
-        var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+        var builder = new ProcessBuilder(command).redirectError(errors);
         builder.environment()
                 .keySet()
                 .removeIf(INHERITED_VARIABLES.asMatchPredicate().negate());
@@ -92,33 +119,37 @@ final class DisposableWorkspace implements AutoCloseable {
         return process;
     }
 
-    /** Runs a JVM to its end, and throws unless it succeeds. */
-    void runJava(List<String> arguments) throws IOException, InterruptedException {
-        var process = startJava(arguments);
-        process.getInputStream().transferTo(err);
-        int code = process.waitFor();
-        requireOpen();
-        if (code != 0) {
-            throw new IOException("java " + String.join(" ", arguments) + " ended with exit code " + code);
-        }
-    }
-
     private synchronized void requireOpen() throws InterruptedException {
         if (closed) {
             throw new InterruptedException("the disposable node is ending");
         }
     }
 
-    /** Kills the JVMs, since a graceful shutdown would only save data that is about to be deleted. */
+    /** Ends the JVMs, and waits while a node writes the class archive. */
     @Override
     public synchronized void close() {
         closed = true;
-        processes.forEach(process -> process.toHandle().destroyForcibly());
-        processes.forEach(process -> process.onExit().join());
+        processes.forEach(DisposableWorkspace::requestExit);
+        var exits =
+                CompletableFuture.allOf(processes.stream().map(Process::onExit).toArray(CompletableFuture<?>[]::new));
+        exits.copy()
+                .completeOnTimeout(null, DELETION_DELAY_MAX.toSeconds(), TimeUnit.SECONDS)
+                .join();
+        FileSystemUtils.deleteRecursively(directory.toFile());
+        exits.join();
         try {
             FileSystemUtils.deleteRecursively(directory);
         } catch (IOException e) {
             err.println("holdfast: " + directory + " cannot be deleted: " + e);
+        }
+    }
+
+    /** See {@link DisposableNode}. A signal would not do, because on Windows it kills. */
+    private static void requestExit(Process process) {
+        try (var input = process.getOutputStream()) {
+            input.write('\n');
+        } catch (IOException _) {
+            // The JVM has already ended.
         }
     }
 }

@@ -28,9 +28,4 @@ public enum Platform {
     boolean canDeleteFilesInUse() {
         return this == POSIX;
     }
-
-    /** Whether files have a numeric owner and a mode. On Windows, the user's profile is private instead. */
-    public boolean hasFileModes() {
-        return this == POSIX;
-    }
 }

@@ -86,7 +86,7 @@ public final class ServerCluster implements AutoCloseable {
                 "-Xmn96m",
                 "-Xms640m",
                 "-Xmx640m"));
-        // The server's tests leave an unpacked jar with an AOT cache, which shortens the startup.
+        // The server's tests leave a copy of the jar with an AOT cache, which shortens the startup.
         var classes = jar.resolveSibling("classes.aot");
         if (Files.isReadable(classes)) {
             command.add("-XX:AOTCache=" + classes);

@@ -71,7 +71,7 @@ final class NodeProcess {
             SpringApplication.getShutdownHandlers().add(node::stop);
             LOG.info("Starting a Holdfast node, which logs to {}", node.log);
             var url = node.awaitUrl();
-            // The node runs from extracted files, and a killed JVM would leave the copy behind.
+            // The node has a copy of its own, and a killed JVM would leave this one behind.
             if (launch.jar().isEmpty() && !directory.resolve(JAR_COPY).toFile().delete()) {
                 LOG.debug("The copy of the server's jar is in use, and is deleted when this JVM ends");
             }
