@@ -49,6 +49,7 @@
         <openapi-generator.version>7.29.0</openapi-generator.version>
         <!-- Version 3.11 cannot copy the generator's jar from a repository that lacks its parent POM. -->
         <maven-dependency-plugin.version>3.10.0</maven-dependency-plugin.version>
+        <shade.append>org.apache.maven.plugins.shade.resource.AppendingTransformer</shade.append>
 
         <!--
             Error Prone: its own errors, none of its warnings, and these warnings turned into errors.
@@ -578,6 +579,8 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-jar-plugin</artifactId>
                 <configuration>
+                    <!-- The existing file is the flat jar of an earlier build. -->
+                    <forceCreation>true</forceCreation>
                     <archive>
                         <manifestEntries>
                             <!-- RocksDB loads a native library. -->
@@ -598,6 +601,63 @@
                         <goals>
                             <goal>build-info</goal>
                         </goals>
+                    </execution>
+                    <!-- The image and the packages extract this jar, so that each library remains a file of its own. -->
+                    <execution>
+                        <id>repackage</id>
+                        <configuration>
+                            <classifier>layers</classifier>
+                            <attach>false</attach>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <!--
+                The executable jar is flat, because Spring Boot's loader for nested jars can deadlock virtual threads:
+                https://github.com/spring-projects/spring-boot/issues/51463
+                PlainJarIT fails if a file of one library hides that of another.
+            -->
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-shade-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>default</id>
+                        <configuration>
+                            <createDependencyReducedPom>false</createDependencyReducedPom>
+                            <filters combine.children="append">
+                                <filter>
+                                    <artifact>*:*</artifact>
+                                    <excludes>
+                                        <exclude>**/module-info.class</exclude>
+                                        <exclude>META-INF/native-image/**</exclude>
+                                    </excludes>
+                                </filter>
+                            </filters>
+                            <transformers combine.children="append">
+                                <transformer implementation="${shade.append}">
+                                    <resource>META-INF/spring-autoconfigure-metadata.properties</resource>
+                                </transformer>
+                                <transformer implementation="${shade.append}">
+                                    <resource>META-INF/LICENSE</resource>
+                                </transformer>
+                                <transformer implementation="${shade.append}">
+                                    <resource>META-INF/LICENSE.md</resource>
+                                </transformer>
+                                <transformer implementation="${shade.append}">
+                                    <resource>META-INF/LICENSE.txt</resource>
+                                </transformer>
+                                <transformer implementation="${shade.append}">
+                                    <resource>META-INF/NOTICE</resource>
+                                </transformer>
+                                <transformer implementation="${shade.append}">
+                                    <resource>META-INF/NOTICE.md</resource>
+                                </transformer>
+                                <transformer implementation="${shade.append}">
+                                    <resource>META-INF/NOTICE.txt</resource>
+                                </transformer>
+                            </transformers>
+                        </configuration>
                     </execution>
                 </executions>
             </plugin>

@@ -57,9 +57,7 @@ final class DocumentedCommands {
         reasons.put("./holdfast backup save --from-disk ", "needs a stopped node: DamagedReplicaTrial");
         reasons.put("touch /var/lib/holdfast/accept-disk", "needs a node that waits for its peers: OutdatedDiskTest");
         reasons.put("java -jar openapi-generator-cli.jar ", "needs the generator: GeneratedClientsIT");
-        reasons.put("java -Djarmode=tools ", "PackagedJar does the same");
         reasons.put("java -jar holdfast.jar --holdfast.", "starts another cluster: PlainJarIT, ClusterBackupIT");
-        reasons.put("java -jar server/holdfast.jar ", "starts another cluster: ClusterBackupIT");
         reasons.put("java -jar target/holdfast.jar disposable", "runs until it is stopped: DisposableNodeIT");
         reasons.put("./holdfast backup restore ", "replaces the cluster of the other examples: ClusterBackupIT");
         return reasons;
