@@ -48,7 +48,7 @@ record HoldfastServer(String name, Path jar, List<String> javaOptions) implement
         return new Cluster(version(), nodes.pids(), endpoints);
     }
 
-    /** Returns the jar to run. The image and the packages run it extracted too, because a node can otherwise stall. */
+    /** Returns the jar to run. A baseline that contains other jars is extracted, so that its loader is not measured. */
     private Path extractJar(Path directory) throws IOException, InterruptedException {
         try (var file = new JarFile(jar.toFile())) {
             if (file.getEntry("BOOT-INF/") == null) {
