@@ -93,8 +93,7 @@ final class RedisCacheFixture implements AutoCloseable {
         store = new RedisStore(
                 new RedisCalls(factory), CircuitBreaker.of("cache", WriteBackConfiguration.breaker()), properties);
         keys = store.keys(cluster);
-        writeBack = new WriteBack(
-                consensus, groups, store, new OldestVictims(), properties, new SimpleMeterRegistry());
+        writeBack = new WriteBack(consensus, groups, store, new OldestVictims(), properties, new SimpleMeterRegistry());
         backing = new RedisBackingStore(consensus, store, outcomes);
         var entryRouter = new EntryRouter(groups);
         entryAccess = new ReadThrough(new DirectEntryAccess(entryRouter), entryRouter, backing);
