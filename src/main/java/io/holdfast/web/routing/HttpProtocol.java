@@ -1,6 +1,5 @@
 package io.holdfast.web.routing;
 
-import io.holdfast.concurrent.Saturation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
@@ -19,21 +18,11 @@ import org.apache.tomcat.util.net.SocketEvent;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 
 /**
- * Tomcat's HTTP/1.1 protocol with the {@link HttpEndpoint}, {@link DisconnectDetection}, our settings for HTTP/2, and a
- * fast path for the next request on a connection.
- *
- * <p>After each response, Tomcat hands the connection to its poller, which hands the next request to a new thread. On
- * a saturated node, the thread yields instead. By the time it is rescheduled, a busy client has sent its next request.
+ * Tomcat's HTTP/1.1 protocol with the {@link HttpEndpoint}, {@link DisconnectDetection} and our settings for HTTP/2.
  *
  * <p>Tomcat instantiates this class by its name.
  */
 public final class HttpProtocol extends Http11NioProtocol {
-
-    /**
-     * A yielding virtual thread may be rescheduled ahead of new threads, so its number of turns is limited to avoid
-     * starving them.
-     */
-    static final int TURNS_MAX = 16;
 
     /** One more than the credit for a request's headers, so that a flood of cancelled requests still counts as abuse. */
     private static final int RESET_OVERHEAD = 21;
@@ -56,7 +45,6 @@ public final class HttpProtocol extends Http11NioProtocol {
      */
     private static final int DATA_OVERHEAD = 32;
 
-    private final BooleanSupplier isSaturated;
     private final AtomicInteger serving = new AtomicInteger();
 
     /** The connections that occupy a processor while they wait for the rest of their headers. */
@@ -65,12 +53,7 @@ public final class HttpProtocol extends Http11NioProtocol {
     private volatile BooleanSupplier isShedding = () -> false;
 
     public HttpProtocol() {
-        this(Saturation::isSaturated);
-    }
-
-    HttpProtocol(BooleanSupplier isSaturated) {
         super(new HttpEndpoint());
-        this.isSaturated = isSaturated;
         getEndpoint().getSocketProperties().setAppReadBufSize(BUFFER_BYTES);
         setMaxTrailerSize(BUFFER_BYTES);
     }
@@ -111,12 +94,12 @@ public final class HttpProtocol extends Http11NioProtocol {
 
     @Override
     protected Processor createProcessor() {
-        return new RequestLoop();
+        return new RequestProcessor();
     }
 
-    private final class RequestLoop extends Http11Processor {
+    private final class RequestProcessor extends Http11Processor {
 
-        private RequestLoop() {
+        private RequestProcessor() {
             super(HttpProtocol.this, HttpProtocol.this.getAdapter());
         }
 
@@ -125,7 +108,7 @@ public final class HttpProtocol extends Http11NioProtocol {
         public SocketState service(SocketWrapperBase<?> connection) throws IOException {
             DisconnectDetection.note(request, connection);
             incomplete.remove(connection);
-            var state = serveAll(connection);
+            var state = serveCounted(connection);
             if (state != SocketState.LONG) {
                 // An idle connection would otherwise retain all buffers of its last request.
                 connection.setAppReadBufHandler(ApplicationBufferHandler.EMPTY);
@@ -136,16 +119,10 @@ public final class HttpProtocol extends Http11NioProtocol {
             return state;
         }
 
-        private SocketState serveAll(SocketWrapperBase<?> connection) throws IOException {
+        private SocketState serveCounted(SocketWrapperBase<?> connection) throws IOException {
             serving.incrementAndGet();
             try {
-                var state = super.service(connection);
-                for (int turn = 0;
-                        turn < TURNS_MAX && state == SocketState.OPEN && hasInputAfterTurn(connection);
-                        turn++) {
-                    state = super.service(connection);
-                }
-                return state;
+                return super.service(connection);
             } finally {
                 serving.decrementAndGet();
             }
@@ -157,14 +134,6 @@ public final class HttpProtocol extends Http11NioProtocol {
             boolean isProbe = event == SocketEvent.CONNECT_FAIL
                     && Objects.equals(connection.getRemoteAddr(), connection.getLocalAddr());
             return isProbe ? SocketState.CLOSED : super.process(connection, event);
-        }
-
-        private boolean hasInputAfterTurn(SocketWrapperBase<?> connection) throws IOException {
-            if (!Thread.currentThread().isVirtual() || !isSaturated.getAsBoolean()) {
-                return false;
-            }
-            Thread.yield();
-            return connection.isReadyForRead();
         }
     }
 }

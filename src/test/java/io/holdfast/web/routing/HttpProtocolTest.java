@@ -24,10 +24,8 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import org.apache.catalina.LifecycleException;
 import org.apache.catalina.connector.Connector;
 import org.apache.catalina.startup.Tomcat;
@@ -37,7 +35,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A thread that stays bound to its connection between requests must behave like standard Tomcat. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class HttpProtocolTest {
 
@@ -50,7 +47,6 @@ class HttpProtocolTest {
     private static final char HTTPS = '\207';
 
     private final Tomcat tomcat = new Tomcat();
-    private final AtomicInteger tasksStarted = new AtomicInteger();
     private final AtomicInteger tasksRunning = new AtomicInteger();
 
     @TempDir
@@ -65,33 +61,8 @@ class HttpProtocolTest {
     }
 
     @Test
-    void threadServesSeveralConsecutiveRequestsOnASaturatedNode() throws Exception {
-        var checks = new Semaphore(0);
-        var arrivals = new Semaphore(0);
-        start(() -> {
-            checks.release();
-            arrivals.acquireUninterruptibly();
-            return true;
-        });
-        try (var client = new Client()) {
-            client.exchange("first");
-            int requests = 0;
-            while (tasksStarted.get() == 1) {
-                Eventually.until(() -> checks.tryAcquire() || tasksRunning.get() == 0);
-                client.send(request("next"));
-                arrivals.release();
-                client.expect("next");
-                requests++;
-            }
-            arrivals.release();
-
-            assertThat(requests).as("the last on a new thread").isBetween(2, HttpProtocol.TURNS_MAX + 1);
-        }
-    }
-
-    @Test
     void pipelinedRequestsAreAnsweredInOrderRegardlessOfFragmentation() throws Exception {
-        start(() -> true);
+        start();
         var clients = new ArrayList<Callable<Integer>>();
         for (int seed = 0; seed < 8; seed++) {
             var random = new Random(seed);
@@ -129,7 +100,7 @@ class HttpProtocolTest {
 
     @Test
     void aConnectionEndsWhenItsClientClosesIt() throws Exception {
-        start(() -> true);
+        start();
         try (var client = new Client()) {
             client.exchange("one");
             client.exchange("two");
@@ -143,7 +114,7 @@ class HttpProtocolTest {
 
     @Test
     void anIdleConnectionTimesOut() throws Exception {
-        start(() -> true);
+        start();
         try (var client = new Client()) {
             client.exchange("one");
             // The timeout is set during a request, so that it cannot fire earlier.
@@ -158,7 +129,7 @@ class HttpProtocolTest {
 
     @Test
     void connectionClosesWhenTheServerStops() throws Exception {
-        start(() -> true);
+        start();
         try (var client = new Client()) {
             client.exchange("one");
             client.exchange("two");
@@ -173,7 +144,7 @@ class HttpProtocolTest {
     /** Over HTTP/2, one thread may close the connection while another still handles a request on it. */
     @Test
     void requestHasTheClientAddressAfterItsConnectionHasClosed() throws Exception {
-        start(() -> false);
+        start();
         var servlet = new LateAddressReader();
         tomcat.addServlet("", "late", servlet).addMapping("/late");
         var origin = URI.create("http://127.0.0.1:" + protocol.getLocalPort());
@@ -196,7 +167,7 @@ class HttpProtocolTest {
 
     @Test
     void http2ConnectionThatIsResetDuringItsPrefaceIsReleased() throws Exception {
-        start(() -> false);
+        start();
         for (int i = 0; i < 50; i++) {
             try (var client = new Client()) {
                 client.send(HTTP2_PREFACE);
@@ -213,7 +184,7 @@ class HttpProtocolTest {
     /** Tomcat would refuse the request, take its body for a protocol error, and cut off all others on the connection. */
     @Test
     void http2RequestThatCrossesTheAnnouncementOfAShutdownIsServed() throws Exception {
-        start(() -> false);
+        start();
         try (var client = new Client()) {
             client.send(HTTP2_PREFACE + HTTP2_EMPTY_SETTINGS + http2Request(1, "before"));
             assertThat(client.in.lines().anyMatch(line -> line.endsWith("before")))
@@ -230,7 +201,7 @@ class HttpProtocolTest {
     /** Spring's RestClient, for example, ends a stream with an empty frame. */
     @Test
     void http2ConnectionServesManySmallBodiesThatDoNotEndTheirStream() throws Exception {
-        start(() -> false);
+        start();
         try (var client = new Client()) {
             client.send(HTTP2_PREFACE + HTTP2_EMPTY_SETTINGS);
             for (int stream = 1; stream < 200; stream += 2) {
@@ -245,7 +216,7 @@ class HttpProtocolTest {
 
     @Test
     void http2RequestWithAnotherSchemeThanItsConnectionIsServed() throws Exception {
-        start(() -> false);
+        start();
         try (var client = new Client()) {
             client.send(HTTP2_PREFACE + HTTP2_EMPTY_SETTINGS + http2Headers(1, HTTPS) + http2Data(1, "proxied", true));
             client.socket.setSoTimeout(30_000);
@@ -255,8 +226,8 @@ class HttpProtocolTest {
         }
     }
 
-    private void start(BooleanSupplier isSaturated) throws LifecycleException {
-        protocol = new HttpProtocol(isSaturated);
+    private void start() throws LifecycleException {
+        protocol = new HttpProtocol();
         protocol.setExecutor(this::startCounted);
         protocol.setAddress(InetAddress.getLoopbackAddress());
         protocol.setMaxKeepAliveRequests(-1);
@@ -273,7 +244,6 @@ class HttpProtocolTest {
     }
 
     private void startCounted(Runnable task) {
-        tasksStarted.incrementAndGet();
         tasksRunning.incrementAndGet();
         Thread.startVirtualThread(() -> {
             task.run();
