@@ -16,7 +16,7 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 
 /**
  * Finds the operation for a request through an index by method, first path segment below the root, such as {@code POST /locks},
- * and number of segments. Spring tries the pattern of every operation, which took a seventh of the CPU time of a small request.
+ * and number of segments. Spring would try the pattern of every operation; see {@code docs/internals/measurements.md}.
  * Requests with no match or an ambiguous one are left to Spring, which also reports the reason.
  */
 final class IndexedHandlerMapping extends RequestMappingHandlerMapping {

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import org.springframework.web.servlet.HandlerMapping;
 
 /**
- * Records the metric {@code http.server.requests} as Spring would. Spring's own observation is switched off: it took about a
- * quarter of the CPU time of a small request.
+ * Records the metric {@code http.server.requests} as Spring would. Spring's own observation is switched off, because it
+ * is slower; see {@code docs/internals/measurements.md}.
  */
 public final class RequestMeters {
 
