@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.fixture.Launcher;
 import io.holdfast.fixture.Launcher.Outcome;
 import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,7 +52,7 @@ class LauncherFilesTest {
         succeeded("up");
         assertThat(cacheOf("n1")).isEqualTo("cache: -XX:SharedArchiveFile=" + ARCHIVE);
         assertThat(cacheOf("n3")).isEqualTo("cache: none");
-        succeeded("down");
+        assertThat(launcher.run(TIMEOUT, "down").output()).contains("to write a cache");
         var archive = Files.createFile(home.resolve(ARCHIVE));
 
         succeeded("up");
@@ -59,6 +62,26 @@ class LauncherFilesTest {
         Files.writeString(home.resolve("target/holdfast.jar"), "no JAR");
         succeeded("up");
         assertThat(archive).doesNotExist();
+    }
+
+    @Test
+    void copiedLauncherTakesTheClientOfAnOlderJarThatReplacesItsOwn() throws IOException {
+        var client = Files.readString(home.resolve("cli/holdfast"));
+        Files.delete(home.resolve("cli/holdfast"));
+        for (int year : new int[] {2002, 2001}) {
+            var jar = home.resolve(year + ".jar");
+            try (var content = FileSystems.newFileSystem(jar, Map.of("create", true))) {
+                Files.createDirectory(content.getPath("cli"));
+                Files.writeString(content.getPath("cli/holdfast"), client + "# " + year);
+            }
+            Files.setLastModifiedTime(jar, FileTime.from(Instant.parse(year + "-01-01T00:00:00Z")));
+            launcher.set("HOLDFAST_JAR", jar.toString());
+            launcher.set("JAVA_HOME", System.getProperty("java.home"));
+
+            succeeded("help");
+
+            assertThat(home.resolve(".holdfast/client")).content().endsWith("# " + year);
+        }
     }
 
     @Test

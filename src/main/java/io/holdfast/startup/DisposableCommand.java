@@ -1,6 +1,7 @@
 package io.holdfast.startup;
 
 import io.holdfast.files.PrivateFiles;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.ProcessBuilder.Redirect;
@@ -74,7 +75,7 @@ final class DisposableCommand {
 
     private int run() throws IOException, InterruptedException {
         var classPath = System.getProperty("java.class.path");
-        if (!isFlatJar()) {
+        if (!isFlatJar() || classPath.contains(File.pathSeparator)) {
             return supervise(
                     List.of("--enable-native-access=ALL-UNNAMED", "-cp", classPath, "io.holdfast.HoldfastApplication"),
                     null);

@@ -3,8 +3,10 @@ package io.holdfast.startup;
 import io.holdfast.cluster.NodeRuntime;
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -83,6 +85,10 @@ public final class DisposableNode implements ApplicationListener<ApplicationRead
         try {
             if (System.in.read() >= 0 && ready) {
                 // The JVM now writes the class archive if one is due, and the command deletes the directory.
+                // Raft keeps running meanwhile, and would report the pause and the deletion as failures.
+                var discarded = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+                System.setOut(discarded);
+                System.setErr(discarded);
                 exit.accept(0);
             }
         } catch (IOException _) {
