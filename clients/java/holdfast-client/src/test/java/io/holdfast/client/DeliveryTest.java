@@ -36,11 +36,13 @@ class DeliveryTest extends FakeNodeFixture {
         message.keepHidden(lost::countDown);
         eventually(() -> node.calls(EXTENSION).size() >= 2);
         message.acknowledge();
-        int extensions = node.calls(EXTENSION).size();
 
-        Waits.sleep(3_200);
-        holdfast.close();
-        assertEquals(extensions, node.calls(EXTENSION).size());
+        // An attempt that has already begun can still arrive, but a renewal would arrive every 3 s.
+        eventually(() -> {
+            int extensions = node.calls(EXTENSION).size();
+            Waits.sleep(4_000);
+            return node.calls(EXTENSION).size() == extensions;
+        });
         assertFalse(message.isLost());
     }
 
