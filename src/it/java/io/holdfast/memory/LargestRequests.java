@@ -143,6 +143,7 @@ final class LargestRequests {
                 entry(
                         "incrementCacheEntry",
                         List.of(post("caches/scratch/entries/n/increment", "{}" + " ".repeat(MEBIBYTE - 2)))),
+                entry("touchCacheEntry", List.of(post(ENTRIES + "v0/touch?ttl=0s", ""))),
                 entry("probeCacheEntry", List.of(get(ENTRIES + "v0/probe"))),
                 entry(
                         "editCacheEntry",

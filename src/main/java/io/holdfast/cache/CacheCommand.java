@@ -215,6 +215,19 @@ public sealed interface CacheCommand extends Command {
         }
     }
 
+    /** Gives a fresh entry new lifetimes, and keeps its value and tags. Without one, the condition fails. */
+    record Touch(CacheKey key, Freshness windows, long ifVersion) implements EntryChange, FeatureBound {
+
+        public Touch {
+            checkCondition(ifVersion);
+        }
+
+        @Override
+        public int featureLevel() {
+            return FeatureBound.TOUCH;
+        }
+    }
+
     /** One write of a {@link WriteAll}. */
     record Item(String key, NewEntry draft, long ifVersion) {
 

@@ -72,6 +72,9 @@ public interface FeatureBound {
     /** The level from which the leases of its holds prolong an implicit session. */
     int SAFE_DEFAULTS = 11;
 
+    /** The level that adds a change of only the lifetime of a cache entry. */
+    int TOUCH = 11;
+
     /** The highest feature level that this version supports. */
     int CURRENT = SAFE_DEFAULTS;
 

@@ -80,7 +80,7 @@ final class OperationAccess {
             .row(READER, ALL, "listCacheNodes", "listCacheClients")
             .row(READER, NONE, "openCacheLease", "pollCacheLease", "closeCacheLease")
             .row(WRITER, NAMED, "defineCache", "putCacheEntry", "deleteCacheEntry", "patchCacheEntry")
-            .row(WRITER, NAMED, "incrementCacheEntry", "putCacheEntries", "deleteCacheEntries")
+            .row(WRITER, NAMED, "incrementCacheEntry", "touchCacheEntry", "putCacheEntries", "deleteCacheEntries")
             .row(WRITER, NAMED, "renewFillLease", "returnFillLease", "editCacheEntry")
             .row(WRITER, NAMED, "purgeCache", "purgeCacheTag", "patchCache", "deleteCachePrefix")
             // The operation requires an operator unless the caller has created the cache.

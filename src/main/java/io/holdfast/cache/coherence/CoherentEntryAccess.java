@@ -1,5 +1,6 @@
 package io.holdfast.cache.coherence;
 
+import io.holdfast.cache.CacheCommand;
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheQueryResult;
 import io.holdfast.cache.access.EntryAccess;
@@ -98,7 +99,8 @@ final class CoherentEntryAccess implements EntryAccess {
     @Override
     public DataGroupReply change(int group, Request request) {
         var key = CommandInvalidations.only(request.command());
-        return key == null
+        // The writer of a single entry gets a copy, whose size is unrelated to that of a touch.
+        return key == null || request.command() instanceof CacheCommand.Touch
                 ? groups.group(group).submit(request)
                 : groups.of(key).node().change(key, request);
     }

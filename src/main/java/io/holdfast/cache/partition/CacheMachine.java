@@ -110,6 +110,7 @@ public final class CacheMachine implements Machine<CacheCommand>, QueryableMachi
             case CacheCommand.Write write -> writeCommands.write(write);
             case CacheCommand.Delete delete -> writeCommands.delete(delete);
             case CacheCommand.Increment increment -> writeCommands.increment(increment);
+            case CacheCommand.Touch touch -> writeCommands.touch(touch);
             case CacheCommand.WriteAll all -> writeCommands.writeAll(all);
             case CacheCommand.DeleteAll all -> writeCommands.deleteAll(all);
             case CacheCommand.Purge purge -> removalCommands.purge(purge);
@@ -261,6 +262,8 @@ public final class CacheMachine implements Machine<CacheCommand>, QueryableMachi
                 PartitionQueries.refusal(partition, delete.key(), delete.ifVersion(), nowMillis);
             case CacheCommand.Increment more ->
                 PartitionQueries.refusal(partition, more.key(), more.ifVersion(), nowMillis);
+            case CacheCommand.Touch touch ->
+                PartitionQueries.refusal(partition, touch.key(), touch.ifVersion(), nowMillis);
             default -> null;
         };
     }

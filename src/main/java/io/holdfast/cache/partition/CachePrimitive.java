@@ -57,7 +57,8 @@ public final class CachePrimitive extends Primitive<CacheCommand, CacheMachine> 
                 new TypeTag<>(19, 1, CacheCommand.Reload.class),
                 new TypeTag<>(20, 1, CacheCommand.NoteMissing.class),
                 new TypeTag<>(21, 1, CacheCommand.ReturnFill.class),
-                new TypeTag<>(22, 1, CacheCommand.DropTombstones.class));
+                new TypeTag<>(22, 1, CacheCommand.DropTombstones.class),
+                new TypeTag<>(23, 1, CacheCommand.Touch.class));
     }
 
     @Override

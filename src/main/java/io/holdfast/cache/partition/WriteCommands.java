@@ -10,6 +10,7 @@ import io.holdfast.cache.CacheResult.ItemResult;
 import io.holdfast.cache.CacheResult.Reason;
 import io.holdfast.cache.CacheResult.Refused;
 import io.holdfast.cache.EntryContent;
+import io.holdfast.cache.Freshness;
 import io.holdfast.cache.partition.EntryRow.Kind;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Payload;
@@ -19,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Applies writes, deletes and increments to one partition in one step. */
+/** Applies writes, deletes, increments and touches to one partition in one step. */
 final class WriteCommands {
 
     private static final String NUMBER_TYPE = "text/plain";
@@ -140,12 +141,15 @@ final class WriteCommands {
 
     private void put(String key, @Nullable EntryRow old, NewEntry newEntry) {
         var row = begin(key, old, newEntry.content());
-        row.freshness = newEntry.windows();
-        row.freshUntil = newEntry.windows().freshMillis() == 0
-                ? EntryRow.NEVER
-                : EntryRow.later(step.millis(), newEntry.windows().freshMillis());
+        restartLifetime(row, newEntry.windows());
         row.tags = newEntry.tags();
         partition.save(row);
+    }
+
+    private void restartLifetime(EntryRow row, Freshness windows) {
+        row.freshness = windows;
+        row.freshUntil =
+                windows.freshMillis() == 0 ? EntryRow.NEVER : EntryRow.later(step.millis(), windows.freshMillis());
     }
 
     /** Gives the row its new content, and removes it from the indexes. Lifetimes and tags stay as they are. */
@@ -154,11 +158,24 @@ final class WriteCommands {
         if (old != null) {
             partition.removeFromIndexes(old);
         }
-        int size = content == null ? 0 : content.size();
+        boolean had = row.kind == Kind.PRESENT || row.kind == Kind.STALE_IF_ERROR;
+        if (content != null) {
+            advance(row, Kind.PRESENT, content.size());
+            partition.storage.putContent(key, content);
+        } else {
+            advance(row, Kind.NEGATIVE, 0);
+            if (had) {
+                partition.storage.removeContent(key);
+            }
+        }
+        return row;
+    }
+
+    /** Gives a row that is in no index its next version. */
+    private void advance(EntryRow row, Kind kind, int size) {
         boolean isNew = row.isGone();
         int growth = size - row.size;
-        boolean had = row.kind == Kind.PRESENT || row.kind == Kind.STALE_IF_ERROR;
-        row.kind = content == null ? Kind.NEGATIVE : Kind.PRESENT;
+        row.kind = kind;
         row.version = step.sequence();
         row.changed = step.sequence();
         row.written = step.millis();
@@ -170,15 +187,9 @@ final class WriteCommands {
         }
         row.dirty = partition.isBacked();
         row.missing = false;
-        if (content != null) {
-            partition.storage.putContent(key, content);
-        } else if (had) {
-            partition.storage.removeContent(key);
-        }
         partition.counters.written++;
         step.emit(new CacheEvent.Written(
-                new CacheKey(partition.cache, key), row.version, content == null ? -1 : content.size()));
-        return row;
+                new CacheKey(partition.cache, row.key), row.version, kind == Kind.NEGATIVE ? -1 : size));
     }
 
     CacheResult delete(CacheCommand.Delete command) {
@@ -258,6 +269,26 @@ final class WriteCommands {
             partition.save(begin(command.key().key(), row, content));
         }
         return new CacheResult.Counted(step.sequence(), sum, created);
+    }
+
+    CacheResult touch(CacheCommand.Touch command) {
+        var key = command.key().key();
+        var row = partition.current(key, step);
+        if (command.ifVersion() <= 0 && partition.mayBeInStore(row)) {
+            return refuse(Reason.ELSEWHERE, row);
+        }
+        if (row == null || !isShown(row) || row.freshUntil <= step.millis() || !holds(row, command.ifVersion())) {
+            return refuse(Reason.VERSION_DIFFERS, row);
+        }
+        var reason = room(key, row, CacheLimits.ENTRY_OVERHEAD + (long) row.size);
+        if (reason != null) {
+            return refuse(reason, row);
+        }
+        partition.removeFromIndexes(row);
+        advance(row, Kind.PRESENT, row.size);
+        restartLifetime(row, command.windows());
+        partition.save(row);
+        return new CacheResult.Written(step.sequence(), false, false);
     }
 
     CacheResult writeAll(CacheCommand.WriteAll command) {

@@ -3,6 +3,7 @@ package io.holdfast.cache.web;
 import io.holdfast.cache.CacheCommand;
 import io.holdfast.cache.CacheCommand.Increment;
 import io.holdfast.cache.CacheCommand.NewEntry;
+import io.holdfast.cache.CacheCommand.Touch;
 import io.holdfast.cache.CacheCommand.Write;
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheResult.Reason;
@@ -38,7 +39,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.JsonNode;
 
-/** Changes entries depending on their current value. */
+/** Changes a part of an entry, and keeps the rest. */
 @RestController
 @RequestMapping(EntryController.PATH)
 @Tag(name = "Caches")
@@ -94,6 +95,31 @@ class PatchController {
         var command = RequestInput.valid(
                 () -> new Increment(name, by, freshness, condition, /* restartsStale= */ true, tags));
         return replies.count(command, mutation);
+    }
+
+    @PostMapping("/touch")
+    @Operation(operationId = "touchCacheEntry", summary = "Restart the lifetime of an entry", description = """
+            Gives a fresh entry the lifetime that a write would give it, and a new version. Its value and tags stay. \
+            A stale or negative entry counts as missing.""")
+    @Parameter(name = HttpHeaders.IF_MATCH, in = ParameterIn.HEADER, description = "The ETag that the entry must have")
+    @ResponseSchema({})
+    ResponseEntity<WrittenView> touch(
+            @PathVariable String cache,
+            @Parameter(description = "The key", example = "hits") @PathVariable String key,
+            @Parameter(
+                            description =
+                                    "How long the entry is fresh from now; with 0s, it never expires; defaults to the cache's setting",
+                            example = "5m")
+                    @RequestParam(required = false)
+                    @Nullable
+                    String ttl,
+            DataGroupMutation mutation) {
+        var found = cacheRouter.cache(cache);
+        var freshness = WriteOptions.freshness(mutation, found, false, ttl);
+        long given = WriteOptions.condition(mutation);
+        // With a condition, the leader can refuse a missing entry without a log entry.
+        long condition = given == CacheCommand.ANY_VERSION ? CacheCommand.SOME_VERSION : given;
+        return replies.touch(new Touch(CacheRouter.key(found, key), freshness, condition), mutation);
     }
 
     @PatchMapping(consumes = {JsonMergePatch.MEDIA_TYPE, "application/json"})

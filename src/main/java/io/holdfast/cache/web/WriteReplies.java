@@ -1,10 +1,12 @@
 package io.holdfast.cache.web;
 
+import io.holdfast.cache.CacheCommand;
 import io.holdfast.cache.CacheCommand.Delete;
 import io.holdfast.cache.CacheCommand.GrantFill;
 import io.holdfast.cache.CacheCommand.Increment;
 import io.holdfast.cache.CacheCommand.NewEntry;
 import io.holdfast.cache.CacheCommand.ReturnFill;
+import io.holdfast.cache.CacheCommand.Touch;
 import io.holdfast.cache.CacheCommand.Write;
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheResult;
@@ -131,6 +133,17 @@ final class WriteReplies {
             case Refused refused -> throw refuse(command.key(), refused, mutation);
             case CacheResult other -> throw Results.unexpected(other);
         };
+    }
+
+    ResponseEntity<WrittenView> touch(Touch command, DataGroupMutation mutation) {
+        mutation.check();
+        var result = writer.change(command.key(), "", command, mutation);
+        if (command.ifVersion() == CacheCommand.SOME_VERSION
+                && result instanceof Refused refused
+                && refused.reason() == Reason.VERSION_DIFFERS) {
+            throw mutation.refuse(CacheProblems.nothing(command.key()));
+        }
+        return written(command.key(), result, mutation);
     }
 
     private static RefusalException refuse(CacheKey key, Refused refused, DataGroupMutation mutation) {

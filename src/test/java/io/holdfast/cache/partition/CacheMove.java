@@ -42,6 +42,8 @@ sealed interface CacheMove {
     record IncrementMove(CacheName cache, String key, long by, Freshness windows, Condition condition)
             implements CacheMove {}
 
+    record TouchMove(CacheName cache, String key, Freshness windows, Condition condition) implements CacheMove {}
+
     record WriteAllMove(
             CacheName cache, List<String> keys, List<NewEntry> drafts, List<Condition> conditions, boolean atomic)
             implements CacheMove {}
@@ -87,6 +89,9 @@ sealed interface CacheMove {
     private static CacheMove draw(SeededRandom seededRandom, boolean tight) {
         var cache = seededRandom.percent(80) ? CACHES.getFirst() : CACHES.getLast();
         var key = seededRandom.pick(KEYS);
+        if (seededRandom.percent(4)) {
+            return new TouchMove(cache, key, freshness(seededRandom), condition(seededRandom));
+        }
         int dice = seededRandom.below(100);
         if (dice < 27) {
             int basis = seededRandom.percent(60) ? -1 : seededRandom.below(12);

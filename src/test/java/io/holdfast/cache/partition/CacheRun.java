@@ -144,6 +144,11 @@ final class CacheRun {
                         count.by(),
                         count.windows(),
                         version(count.cache(), count.key(), count.condition()));
+            case CacheMove.TouchMove touch ->
+                new CacheCommand.Touch(
+                        new CacheKey(touch.cache(), touch.key()),
+                        touch.windows(),
+                        version(touch.cache(), touch.key(), touch.condition()));
             case CacheMove.WriteAllMove all -> writeAll(all);
             case CacheMove.DeleteAllMove all -> deleteAll(all);
             case CacheMove.PurgeMove sweep -> new CacheCommand.Purge(sweep.cache(), sweep.tags(), sweep.soft());

@@ -198,6 +198,7 @@ final class NaiveCache {
                 yield new CacheResult.Deleted(at.sequence(), delete(key));
             }
             case CacheCommand.Increment increment -> increment(increment);
+            case CacheCommand.Touch touch -> touch(touch);
             case CacheCommand.WriteAll all -> writeAll(all);
             case CacheCommand.DeleteAll all -> deleteAll(all);
             case CacheCommand.Purge purge -> purge(purge);
@@ -411,6 +412,24 @@ final class NaiveCache {
             put(key, old, counted);
         }
         return new CacheResult.Counted(at.sequence(), sum.longValueExact(), old == null);
+    }
+
+    private CacheResult touch(CacheCommand.Touch command) {
+        var key = command.key().key();
+        if (isUndecided(key, command.ifVersion() <= 0)) {
+            return refuse(Reason.ELSEWHERE, key);
+        }
+        var old = isShown(key) ? entries.get(key) : null;
+        if (old == null || old.freshUntil <= at.millis() || !holds(key, command.ifVersion())) {
+            return refuse(Reason.VERSION_DIFFERS, key);
+        }
+        var touched = new NewEntry(old.content, command.windows(), old.tags);
+        var reason = room(key, weight(touched));
+        if (reason != null) {
+            return refuse(reason, key);
+        }
+        put(key, touched);
+        return new CacheResult.Written(at.sequence(), false, false);
     }
 
     private CacheResult writeAll(CacheCommand.WriteAll all) {

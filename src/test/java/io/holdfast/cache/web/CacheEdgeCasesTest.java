@@ -100,8 +100,7 @@ class CacheEdgeCasesTest {
     void staleCounterRestartsWithTheNewTtlAndTags(@Autowired ReplicaDataGroups groups) {
         http.put(cache, "{\"staleWhileRevalidate\":\"1h\"}");
         http.post(entry + "/increment?ttl=10s", "{}");
-        IntStream.range(0, groups.count())
-                .forEach(number -> groups.group(number).pass(Duration.ofSeconds(11)));
+        pass(groups, Duration.ofSeconds(11));
 
         assertThat(http.post(entry + "/increment?ttl=1m", "{}", "Cache-Tag", "limits")
                         .string("value"))
@@ -109,6 +108,35 @@ class CacheEdgeCasesTest {
         assertThat(http.post(entry + "/increment", "{}").string("value")).isEqualTo("2");
         assertThat(http.get(entry).header("Cache-Status")).doesNotContain("stale");
         assertThat(http.get(entry).header("Cache-Tag")).isEqualTo("limits");
+    }
+
+    @Test
+    void touchChangesOnlyTheLifetimeOfAFreshEntry(@Autowired ReplicaDataGroups groups) {
+        http.put(cache, "{\"staleWhileRevalidate\":\"1h\"}");
+        assertThat(http.post(entry + "/touch?ttl=1m", "").string("code")).isEqualTo("entry-unknown");
+        var version = http.put(entry + "?ttl=10s", "[1]", "Cache-Tag", "limits").header("ETag");
+
+        var touched = http.post(entry + "/touch?ttl=1m", "");
+        pass(groups, Duration.ofSeconds(11));
+
+        var read = http.get(entry);
+        assertThat(touched.status()).isEqualTo(204);
+        assertThat(read.header("ETag")).isEqualTo(touched.header("ETag")).isNotEqualTo(version);
+        assertThat(read.header("Cache-Status")).doesNotContain("stale");
+        assertThat(read.header("Cache-Tag")).isEqualTo("limits");
+        assertThat(read.text()).isEqualTo("[1]");
+        assertThat(http.post(entry + "/touch", "", "If-Match", version).status())
+                .isEqualTo(412);
+
+        pass(groups, Duration.ofMinutes(1));
+
+        assertThat(http.post(entry + "/touch?ttl=1m", "").string("code")).isEqualTo("entry-unknown");
+        assertThat(http.get(entry).header("Cache-Status")).contains("stale");
+    }
+
+    private static void pass(ReplicaDataGroups groups, Duration time) {
+        IntStream.range(0, groups.count())
+                .forEach(number -> groups.group(number).pass(time));
     }
 
     @Test

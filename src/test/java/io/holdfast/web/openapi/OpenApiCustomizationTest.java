@@ -76,7 +76,7 @@ class OpenApiCustomizationTest {
     void operationIdsAreUnique() {
         var ids = operations().stream().map(Operation::id).toList();
 
-        assertThat(ids).hasSize(138).doesNotHaveDuplicates().allMatch(id -> id.matches("[a-z][A-Za-z]+"));
+        assertThat(ids).hasSize(139).doesNotHaveDuplicates().allMatch(id -> id.matches("[a-z][A-Za-z]+"));
     }
 
     @Test
