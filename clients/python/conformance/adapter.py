@@ -307,6 +307,8 @@ async def perform(c: Json) -> Json:
             return {} if value is None else {"value": str(value)}
         case "increment":
             return {"value": str(await call(client.cache(name).increment, key, int(c["by"])))}
+        case "touch":
+            return {"done": await call(client.cache(name).touch, key, **pick(c, "ttl"))}
         case "purge":
             await call(client.cache(name).purge, *c["tags"])
         case "load":

@@ -202,6 +202,7 @@ function operations(c: Call, signal: AbortSignal): Record<string, () => unknown>
     }),
     delete: async () => ({ done: await client.cache(name).delete(key, { ifVersion }) }),
     increment: async () => ({ value: await client.cache(name).increment(key, BigInt(c.by)) }),
+    touch: async () => ({ done: await client.cache(name).touch(key, { ttl: millis(c.ttl) }) }),
     purge: () => client.cache(name).purge(...(tags ?? [])),
     remove: async () => ({ existed: await client.cache(name).remove(key) }),
     setMany: async () => {

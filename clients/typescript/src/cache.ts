@@ -218,6 +218,14 @@ export class Cache<T = unknown> extends Handle {
     return BigInt((content.json() as { value: string }).value);
   }
 
+  /** Restarts the lifetime of an entry, and keeps its value and tags. Returns false if it is missing or stale. */
+  async touch(key: string, options: Omit<EntryOptions, "tags"> = {}): Promise<boolean> {
+    const { ttl, signal } = known(options, "ttl", "signal");
+    const write = this.#write(key, ttl);
+    const request: Request = { ...write, method: "POST", path: `${write.path}/touch`, accept: ["entry-unknown"] };
+    return !(await this.#afterDeletion(key, signal, () => this.#breaker.send(request, signal))).code;
+  }
+
   /** Deletes all entries that have one of the tags. */
   async purge(...tags: string[]): Promise<void> {
     const purging = this.#breaker.send({ method: "POST", path: `${this.path}/purge`, body: { tags } });

@@ -232,6 +232,9 @@ def run_workers(starts: Sequence[Callable[[], Worker]], shutdown_timeout: Durati
     timeout = seconds_or_unlimited("shutdown_timeout", shutdown_timeout)
     workers: list[AsyncWorker] = []
 
+    async def run_all(stop: asyncio.Event) -> None:
+        await asyncio.gather(*(run_until(worker, stop) for worker in workers))
+
     async def shut_down_all() -> None:
         await asyncio.gather(*(shut_down(worker, timeout) for worker in workers))
 
@@ -239,7 +242,7 @@ def run_workers(starts: Sequence[Callable[[], Worker]], shutdown_timeout: Durati
         try:
             for start in starts:
                 workers.append(start()._inner)
-            block(run_until(workers[0], stop))
+            block(run_all(stop))
         finally:
             block(shut_down_all())
 
@@ -303,6 +306,8 @@ class Cache(_Wrapper[AsyncCache]):
     clear = _blocking(AsyncCache.clear)
     increment = _blocking(AsyncCache.increment)
     increment_existing = _blocking(AsyncCache.increment_existing)
+    touch = _blocking(AsyncCache.touch)
+    remaining = _blocking(AsyncCache.remaining)
     purge = _blocking(AsyncCache.purge)
     watch = _iterating(AsyncCache.watch)
 
@@ -317,16 +322,26 @@ class Cache(_Wrapper[AsyncCache]):
         ttl: Duration | None = None,
         tags: Sequence[str] = (),
         if_absent: bool = False,
+        if_present: bool = False,
         if_version: int | None = None,
         guard: GrantState | None = None,
     ) -> bool:
-        """Stores a value. Returns False if `if_absent` or `if_version` prevented that.
+        """Stores a value. Returns False if `if_absent`, `if_present` or `if_version` prevented that.
 
         `ttl` must be positive; with `math.inf`, the entry does not expire.
         """
         content = self._inner._context.encode(value)
         return block(
-            self._inner.set(key, content, ttl=ttl, tags=tags, if_absent=if_absent, if_version=if_version, guard=guard)
+            self._inner.set(
+                key,
+                content,
+                ttl=ttl,
+                tags=tags,
+                if_absent=if_absent,
+                if_present=if_present,
+                if_version=if_version,
+                guard=guard,
+            )
         )
 
     def get_many(self, keys: Iterable[str]) -> dict[str, Entry]:
@@ -346,10 +361,19 @@ class Cache(_Wrapper[AsyncCache]):
         block(self._inner.delete_many(list(stored_keys(keys))))  # a generator runs on this thread
 
     def get_or_load(
-        self, key: str, load: Callable[[], object], *, ttl: Duration | None = None, tags: Sequence[str] = ()
+        self,
+        key: str,
+        load: Callable[[], object],
+        *,
+        ttl: Duration | None = None,
+        tags: Sequence[str] = (),
+        wait: Duration | None = None,
     ) -> Any:
-        """Returns the decoded value. On a miss, one caller in the cluster loads it, on its own thread."""
-        found = block(self._inner._find(key, ttl, tags))
+        """Returns the decoded value. On a miss, one caller in the cluster loads it, on its own thread.
+
+        After `wait`, a caller runs its own loader, and does not store the value.
+        """
+        found = block(self._inner._find(key, ttl, tags, wait))
         if not isinstance(found, Load):
             return found and found.value
         with _Closing(found):

@@ -31,7 +31,7 @@ from ._http import Response
 from ._runtime import Coro, Resource, T, log, on_private_loop, spawn
 from ._session import RETRY_SECONDS
 from ._transport import Lane, Request
-from ._values import Content, Duration, Json, as_text, decoded_by, members, merge_patch, segment
+from ._values import Content, Duration, Json, as_text, decoded_by, members, merge_patch, seconds_or_unlimited, segment
 
 _FILL_WAIT_SECONDS = 5
 _LONG_WAIT_SECONDS = 20
@@ -213,10 +213,11 @@ class AsyncCache:
         ttl: Duration | None = None,
         tags: Sequence[str] = (),
         if_absent: bool = False,
+        if_present: bool = False,
         if_version: int | None = None,
         guard: GrantState | None = None,
     ) -> bool:
-        """Stores a value. Returns False if `if_absent` or `if_version` prevented that.
+        """Stores a value. Returns False if `if_absent`, `if_present` or `if_version` prevented that.
 
         `ttl` must be positive; with `math.inf`, the entry does not expire.
         """
@@ -224,6 +225,8 @@ class AsyncCache:
         request.body = self._context.encode(value)
         if if_absent:
             request.headers = {**request.headers, "If-None-Match": "*"}
+        if if_present:
+            request.headers = {**request.headers, **_IF_PRESENT}
         return await self._change(request, if_version, guard)
 
     async def set_many(
@@ -297,16 +300,40 @@ class AsyncCache:
         response = await _send(self._context, request)
         return int(response.json()["value"]) if response.status < 300 else None
 
+    async def touch(self, key: str, *, ttl: Duration | None = None) -> bool:
+        """Restarts the lifetime of an entry, and keeps its value and tags. Returns False if it is missing or stale."""
+        request = Request("POST", f"{self._at(key)}/touch", query=members(ttl=ttl), accept=MISSES)
+        request.entries = [stored_key(key)]
+        return (await _send(self._context, request)).status < 300
+
+    async def remaining(self, key: str) -> float:
+        """Returns for how many seconds an entry stays fresh: 0 if it is missing, and `math.inf` if it never expires."""
+        [request] = BatchRead(self._path, [key], None).requests()
+        [item] = (await _send(self._context, request)).json()["items"]
+        if item["status"] >= 300 and item["code"] not in MISSES:
+            raise from_problem(item["status"], item)
+        millis = item.get("remainingMillis") if item["status"] < 300 else 0
+        return math.inf if millis is None else max(0, int(millis)) / 1000
+
     async def purge(self, *tags: str) -> None:
         """Deletes all entries that have one of the tags."""
         request = Request("POST", f"{self._path}/purge", {"tags": checked_tags(tags)})
         await self._track("tags", tags, lambda: _send(self._context, request))
 
     async def get_or_load(
-        self, key: str, load: Callable[[], Awaitable[object]], *, ttl: Duration | None = None, tags: Sequence[str] = ()
+        self,
+        key: str,
+        load: Callable[[], Awaitable[object]],
+        *,
+        ttl: Duration | None = None,
+        tags: Sequence[str] = (),
+        wait: Duration | None = None,
     ) -> Any:
-        """Returns the decoded value. On a miss, one caller in the cluster loads it, and the others wait."""
-        found = await self._find(key, ttl, tags)
+        """Returns the decoded value. On a miss, one caller in the cluster loads it, and the others wait.
+
+        After `wait`, a caller runs its own loader, and does not store the value.
+        """
+        found = await self._find(key, ttl, tags, wait)
         if not isinstance(found, Load):
             return found and found.value
         async with found:
@@ -325,33 +352,42 @@ class AsyncCache:
         return self._context.watch(f"{self._path}/view", "state", self._view, prefix=prefix, base64="true")
 
     @on_private_loop
-    async def _find(self, key: str, ttl: Duration | None, tags: Sequence[str]) -> Content | Load | None:
-        write = self._write(key, ttl, tags)
+    async def _find(
+        self, key: str, ttl: Duration | None, tags: Sequence[str], wait: Duration | None
+    ) -> Content | Load | None:
+        write, limit = self._write(key, ttl, tags), seconds_or_unlimited("wait", wait)
         if (loads := _enclosing_loads.get()) and loads[-1].holds_lease(self._context, write.path):
             return Load(self._context, write)  # it would wait for its own lease
         try:
-            return await self._get_or_lease(write)
+            if response := await self._look_up(write, 0, Lane.CALL):  # does not queue behind the polls of other keys
+                return self._outcome(write, response)
+            with suppress(TimeoutError):
+                async with asyncio.timeout(None if limit == math.inf else limit):
+                    return await self._await_load(write)
+            log.warning("loading %s too, because another load has not ended within %s s", write.path, limit)
+            return Load(self._context, write)
         except OUTAGES as error:
             if self._context.config.cache_timeout is None:
                 raise
             log.debug("loading %s without the cache: %s", write.path, error)
             return Load(self._context, write)
 
-    async def _get_or_lease(self, write: Request) -> Content | Load | None:
+    async def _await_load(self, write: Request) -> Content | Load | None:
+        """Waits while another caller has the lease."""
+        # An outer loader may be waiting for this call, or may only have started it in the background.
+        if any(load.holds_lease(self._context, write.path) for load in _enclosing_loads.get()):
+            response = await self._look_up(write, _FILL_WAIT_SECONDS, Lane.FILL_WAIT)
+            return self._outcome(write, response) if response else Load(self._context, write)
         polls = self._context.process.fill_polls
         follower: Follower = asyncio.get_running_loop().create_future()
-        # This read does not wait, so it does not queue behind the polls of other keys.
-        while not (response := await self._look_up(write, 0, Lane.CALL)):
-            # An outer loader may be waiting for this call, or may only have started it in the background.
-            if any(load.holds_lease(self._context, write.path) for load in _enclosing_loads.get()):
-                response = await self._look_up(write, _FILL_WAIT_SECONDS, Lane.FILL_WAIT)
-                return self._outcome(write, response) if response else Load(self._context, write)
+        while True:
             if not follower.done() and not await polls.follow(write.path, follower):
                 with polls.lead(write.path) as followers:
                     return self._outcome(write, await self._poll(write), followers)
             if follower.done():
                 return follower.result()
-        return self._outcome(write, response)
+            if response := await self._look_up(write, 0, Lane.CALL):
+                return self._outcome(write, response)
 
     async def _poll(self, write: Request) -> Response:
         warn_at = monotonic() + _LONG_WAIT_SECONDS

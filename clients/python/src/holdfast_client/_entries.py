@@ -14,9 +14,9 @@ from ._values import Content, Duration, Json, Serializer, decoded_by, members, v
 
 MISSES = ("entry-unknown", "entry-absent")
 DIGEST_MARKER = "sha256:"
+KEY_BYTES_MAX = 512
+VALUE_BYTES_MAX = 1024 * 1024
 
-_KEY_BYTES_MAX = 512
-_VALUE_BYTES_MAX = 1024 * 1024
 _BATCH_MAX = 1000
 """So many keys also fit into one request, whatever their characters."""
 
@@ -34,7 +34,7 @@ def digest(key: bytes) -> str:
 def stored_key(key: str) -> str:
     """Replaces a key that the server would refuse with its digest, exactly as the Spring Boot starter does."""
     data = valid_name(key).encode()
-    return digest(data) if len(data) > _KEY_BYTES_MAX or "\0" in key else key
+    return digest(data) if len(data) > KEY_BYTES_MAX or "\0" in key else key
 
 
 def stored_keys(keys: Iterable[str]) -> dict[str, str]:
@@ -73,9 +73,9 @@ def oversized(contents: dict[str, Content]) -> dict[str, HoldfastError]:
     """Refuses what a node would. In a batch, such a value would make the connection await a rejection in vain."""
     problem = {
         "code": "body-too-large",
-        "detail": f"a value must have at most {_VALUE_BYTES_MAX} bytes; reduce its size",
+        "detail": f"a value must have at most {VALUE_BYTES_MAX} bytes; reduce its size",
     }
-    return {key: from_problem(413, problem) for key, each in contents.items() if len(each.data) > _VALUE_BYTES_MAX}
+    return {key: from_problem(413, problem) for key, each in contents.items() if len(each.data) > VALUE_BYTES_MAX}
 
 
 def put_batches(contents: dict[str, Content], ttl: Duration | None, tags: Sequence[str]) -> Iterator[list[Json]]:

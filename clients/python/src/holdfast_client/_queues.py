@@ -329,6 +329,9 @@ class AsyncQueue(_Destination):
 
     async def schedule(self, name: str, body: object, **options: Unpack[ScheduleOptions]) -> ScheduleStatus:
         """Creates or replaces a schedule, which sends the body once per occurrence. A repetition changes nothing."""
+        return schedule_status(await self._context.json(self._schedule_request(name, body, options)))
+
+    def _schedule_request(self, name: str, body: object, options: ScheduleOptions) -> Request:
         if unknown := options.keys() - ScheduleOptions.__optional_keys__:
             raise TypeError(f"unknown option {min(unknown)}; use {', '.join(ScheduleOptions.__annotations__)}")
         rest = dict(options)
@@ -336,7 +339,7 @@ class AsyncQueue(_Destination):
         if "zone" in settings:
             settings["zone"] = as_text("zone", settings["zone"])
         settings["message"] = as_item(self._context.encode(body), message_options(rest))
-        return schedule_status(await self._context.json(Request("PUT", self._schedule_path(name), settings)))
+        return Request("PUT", self._schedule_path(name), settings)
 
     async def schedules(self) -> list[ScheduleStatus]:
         return [schedule_status(row) for row in await self._context.rows(f"{self._path}/schedules")]

@@ -270,6 +270,7 @@ public final class JavaAdapter {
             case "delete" -> Map.of("done", delete(client.cache(name), c));
             case "deletePrefix" -> Map.of("count", client.cache(name).deletePrefix(c.text("prefix")));
             case "increment" -> Map.of("value", "" + client.cache(name).increment(key, c.number("by", 0)));
+            case "touch" -> Map.of("done", client.cache(name).touch(key, c.entryOptions()));
             case "load" -> caches.load(c, () -> load(c));
             default -> {
                 performWithoutResult(c, name, handles.get(c.text("of")));

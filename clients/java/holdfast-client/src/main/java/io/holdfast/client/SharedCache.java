@@ -356,6 +356,26 @@ public final class SharedCache {
         return Long.parseLong(send(key, options.tag(request)).json().requiredText("value"));
     }
 
+    /**
+     * Restarts the lifetime of an entry, and keeps its value and tags.
+     *
+     * @param options the time to live
+     * @return false if the entry is missing or stale
+     * @throws IllegalArgumentException if the options have tags
+     */
+    public boolean touch(String key, EntryOptions options) {
+        if (options.tagBytes() > 0) {
+            throw new IllegalArgumentException("a touch keeps the tags of an entry; call put to change them");
+        }
+        var request = Request.post(requests.path(key) + "/touch" + options.query(), Map.of());
+        pending.complete(key);
+        var reply = send(key, request.accepting(404));
+        if (reply.status() == 404 && !reply.problem().code().equals("entry-unknown")) {
+            throw reply.problem();
+        }
+        return reply.status() != 404;
+    }
+
     /** Deletes an entry if it exists. Once this method has returned, no node serves the entry. */
     public void delete(String key) {
         pending.delete(List.of(key), () -> parts.deletes().write(new Write(key, null, null, null)));

@@ -421,6 +421,10 @@ final class PublicOperations {
                 "SharedCache.increment(String, long, EntryOptions)",
                 "3",
                 (c, version) -> assertEquals(3, c.cache.increment(c.name, 2, OPTIONS)));
+        changes(
+                "SharedCache.touch(String, EntryOptions)",
+                "1",
+                (c, version) -> assertTrue(c.cache.touch(c.name, EntryOptions.defaults())));
         changes("SharedCache.delete(String)", "", (c, version) -> c.cache.delete(c.name));
         changes("SharedCache.delete(String, long)", "", (c, version) -> assertTrue(c.cache.delete(c.name, version)));
         changes("SharedCache.deleteAll(Collection)", "", (c, version) -> c.cache.deleteAll(List.of(c.name)));
