@@ -11,7 +11,10 @@ import { ignore } from "./waiting.js";
 export { KeyvHoldfast, type KeyvHoldfastOptions };
 
 /** The options of Keyv, such as `namespace` and `ttl`, and those of the store. */
-export interface CreateKeyvOptions extends Omit<KeyvOptions, "store">, KeyvHoldfastOptions {}
+export interface CreateKeyvOptions extends Omit<KeyvOptions, "store">, KeyvHoldfastOptions {
+  /** Whether a failed call throws, instead of returning a miss or false. Keyv 6 does not declare this option. */
+  throwOnErrors?: boolean;
+}
 
 /**
  * Returns a `Keyv` with its own store on a cache, for example for the `stores` of cache-manager.

@@ -9,6 +9,7 @@ async function main(): Promise<void> {
   const holdfast = new Holdfast({ onWarning: () => {} });
   const created: Keyv<number> = createKeyv<number>(holdfast, "formats", { namespace: "a", ttl: 1000 });
   assert(created instanceof Keyv);
+  createKeyv(holdfast, "formats", { throwOnErrors: true });
   const store = new KeyvHoldfast(holdfast, "formats");
   new Keyv(store, { namespace: "b" });
   assert.equal(store.namespace, "b");
