@@ -9,6 +9,8 @@ from typing import Any
 from django.tasks import task as declare
 from django.tasks.signals import task_finished, task_started
 
+from holdfast_client.django.tasks import retry
+
 
 def _echo(value: object) -> object:
     return value
@@ -37,6 +39,20 @@ def misbehave(how: str) -> object:
 @declare(takes_context=True)  # type: ignore[untyped-decorator]
 def await_input(context: Any) -> list[object]:
     return [sys.stdin.readline().strip(), context.attempt]
+
+
+@declare(takes_context=True)  # type: ignore[untyped-decorator]
+@retry(2, on=ConnectionError)
+def flaky(context: Any, failures: int, error: str = "refused") -> object:
+    if context.attempt <= failures:
+        raise ConnectionError(error) if error == "refused" else LookupError(error)
+    return context.attempt
+
+
+@declare(takes_context=True)  # type: ignore[untyped-decorator]
+def tick(context: Any, path: str, label: str) -> None:
+    with open(path, "a") as file:
+        print(label, int(context.task_result.enqueued_at.timestamp()), file=file)
 
 
 def _report(task_result: Any, **kwargs: object) -> None:

@@ -2,6 +2,8 @@
 
 import asyncio
 import os
+import pickle
+import random
 import threading
 import time
 from collections.abc import Iterator
@@ -18,7 +20,7 @@ from django.test import override_settings
 from stub_node import Reply, StubNode
 from support import TIMEOUT, eventually
 
-from holdfast_client import Holdfast, HoldfastError, UnavailableError, _http
+from holdfast_client import BusyError, GrantLostError, Holdfast, UnavailableError, _http
 from holdfast_client._entries import digest
 from holdfast_client._runtime import block
 from holdfast_client._transport import Request
@@ -28,7 +30,7 @@ django.setup()
 
 pytestmark = pytest.mark.filterwarnings("ignore::django.core.cache.CacheKeyWarning")
 
-OVERSIZED = bytes(1024 * 1024)
+OVERSIZED = random.Random(1).randbytes(1024 * 1024)
 
 
 def alias(url: str, **options: object) -> dict[str, object]:
@@ -79,23 +81,19 @@ def test_timeouts_follow_djangos_convention(backend: Any, client: Holdfast, name
 def test_oversized_value_removes_the_old_one(backend: Any, caplog: pytest.LogCaptureFixture) -> None:
     backend.set_many({"a": 1, "b": 1, "c": 1})
     backend.set("a", OVERSIZED)
-    assert backend.set_many({"b": OVERSIZED, "c": OVERSIZED * 4, "d": 2}) == ["b", "c"]
+    assert backend.set_many({"b": OVERSIZED, "c": OVERSIZED + OVERSIZED[::-1], "d": 2}) == ["b", "c"]
     assert not backend.add("a", OVERSIZED)
     assert backend.get_or_set("a", lambda: OVERSIZED) == OVERSIZED
     assert backend.get_many("abcd") == {"d": 2}
     assert "cannot cache a value" in caplog.text
 
 
-def test_oversized_session_raises_and_keeps_its_data(backend: Any) -> None:
-    store = import_module("django.contrib.sessions.backends.cache").SessionStore
-    existing = store()
-    existing["user"] = 1
-    existing.save()
-    for session in (existing, store()):
-        session["upload"] = OVERSIZED
-        with pytest.raises(HoldfastError, match="cached_db"):
-            session.save()
-    assert dict(store(existing.session_key).items()) == {"user": 1}
+def test_large_value_is_compressed_into_an_ordinary_pickle(backend: Any, client: Holdfast, name: str) -> None:
+    page = "<url>https://shop.example/products</url>" * 50_000
+    backend.set("page", page)
+    entry = client.cache(name).get("page")
+    assert entry
+    assert backend.get("page") == pickle.loads(entry.data) == page
 
 
 def test_oversized_copy_of_a_database_session_removes_the_old_copy(backend: Any) -> None:
@@ -109,17 +107,17 @@ def test_oversized_copy_of_a_database_session_removes_the_old_copy(backend: Any)
 def test_large_batch_does_not_wait_for_a_rejection(backend: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(_http, "_REJECTION_SECONDS", TIMEOUT)  # outlasts an attempt, as with the default timeout
     values = {f"k{number}": bytes(100_000) for number in range(15)}
-    assert backend.set_many(values | {"oversized": bytes(1_500_000)}) == ["oversized"]
+    assert backend.set_many(values | {"oversized": OVERSIZED + OVERSIZED[:500_000:-1]}) == ["oversized"]
     assert backend.get_many(values) == values
 
 
-@pytest.mark.parametrize("engine", ["cache", "cached_db"])
+@pytest.mark.parametrize("engine", ["holdfast_client.django.sessions", "django.contrib.sessions.backends.cached_db"])
 def test_session_key_does_not_leave_the_process(stub: StubNode, engine: str) -> None:
     stub.respond = lambda _: Reply(b"1")
     with override_settings(
         CACHES={"default": alias(stub.url, cache_timeout=TIMEOUT)}, INSTALLED_APPS=["django.contrib.sessions"]
     ):
-        assert import_module(f"django.contrib.sessions.backends.{engine}").SessionStore().exists("secret00")
+        assert import_module(engine).SessionStore().exists("secret00")
     [request] = stub.requests
     assert "secret00" not in request.line
 
@@ -142,6 +140,76 @@ def test_clear_removes_the_entries_of_every_kind_of_write(backend: Any) -> None:
     assert len(backend.get_many("abcde")) == 5
     backend.clear()
     assert backend.get_many("abcde") == {}
+
+
+def test_clear_and_delete_pattern_keep_the_entries_of_other_prefixes(url: str, name: str) -> None:
+    keys = ["cart:1", "cart:" + "x" * 600, "cart:\0", "carts"]
+    aliases = {each: alias(url, cache=name, cache_timeout=TIMEOUT) | {"KEY_PREFIX": each} for each in ("", "a", "b")}
+    with override_settings(CACHES=aliases | {"default": aliases[""]}):
+        for each in aliases:
+            caches[each].set_many(dict.fromkeys(keys, 1))
+        assert caches["a"].delete_pattern("cart:*") == 3
+        assert [len(caches[each].get_many(keys)) for each in aliases] == [4, 1, 4]
+        caches["a"].clear()
+        caches[""].clear()
+        assert [len(caches[each].get_many(keys)) for each in aliases] == [0, 0, 4]
+
+
+@pytest.mark.parametrize("pattern", ["cart", "*:cart*", "cart?*", "[ab]*", "x" * 401 + "*"])
+def test_pattern_that_is_no_prefix_is_refused(backend: Any, pattern: str) -> None:
+    with pytest.raises(ValueError, match="prefix"):
+        backend.delete_pattern(pattern)
+
+
+def test_touch_is_one_request(stub: StubNode) -> None:
+    stub.respond = lambda _: Reply(b"{}")
+    with override_settings(CACHES={"default": alias(stub.url, cache_timeout=TIMEOUT)}):
+        assert cache.touch("k", 60)
+    assert [request.line.split()[1].rpartition("/")[2] for request in stub.requests] == ["touch?ttl=60000ms"]
+
+
+def test_new_version_keeps_the_lifetime(url: str, name: str) -> None:
+    with override_settings(CACHES={"default": alias(url, cache=name, cache_timeout=TIMEOUT)}):
+        cache.set("day", 1, 86_400)
+        cache.set("always", 1, None)
+        assert cache.incr_version("day") == asyncio.run(cache.aincr_version("always")) == 2
+        assert 86_000 < cache.ttl("day", version=2) <= 86_400
+        assert (cache.ttl("always", version=2), cache.ttl("day")) == (None, 0)
+
+
+def test_lock_excludes_other_threads_until_it_is_released_or_times_out(backend: Any) -> None:
+    lock = backend.lock("../import \u200b", blocking=False)
+    with ThreadPoolExecutor(1) as other:
+        with lock:
+            assert (lock.owned(), other.submit(lock.owned).result()) == (True, False)
+            assert not other.submit(lock.acquire).result()
+            assert isinstance(other.submit(lock.__enter__).exception(), BusyError)
+            assert isinstance(other.submit(lock.release).exception(), RuntimeError)
+        assert other.submit(lock.acquire).result()
+        other.submit(lock.release).result()
+
+    short = backend.lock("k", timeout=0.2)
+    assert short.acquire()
+    with backend.lock("k", blocking_timeout=TIMEOUT), pytest.raises(GrantLostError):
+        short.release()
+
+
+def test_wait_for_a_blocked_load_ends(backend: Any, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(backend.target, "timeout", 0.2)
+    row, loading = threading.Lock(), threading.Event()
+
+    def load() -> str:
+        loading.set()
+        with row:
+            return "first"
+
+    with ThreadPoolExecutor(1) as other:
+        with row:
+            first = other.submit(backend.get_or_set, "k", load)
+            assert loading.wait(TIMEOUT)
+            assert backend.get_or_set("k", lambda: "own") == "own"
+            assert asyncio.run(backend.aget_or_set("k", lambda: "own")) == "own"
+        assert first.result() == backend.get("k") == "first"
 
 
 def test_stale_entry_is_a_miss(backend: Any, client: Holdfast, name: str) -> None:
@@ -238,13 +306,7 @@ def test_wrong_option_fails_the_system_check(options: dict[str, object], remedy:
         checks.run_checks(tags=["caches"])
 
 
-def test_system_check_protects_sessions() -> None:
-    def check(**options: object) -> list[str]:
-        aliases = {"default": alias("http://127.0.0.1:1"), "sessions": alias("http://127.0.0.1:1", **options)}
-        engine = "django.contrib.sessions.backends.cache"
-        with override_settings(CACHES=aliases, SESSION_ENGINE=engine, SESSION_CACHE_ALIAS="sessions"):
-            return [message.id for message in checks.run_checks(tags=["caches"])]
-
-    assert check(cache="sessions", settings={"eviction": "none"}) == []
-    assert check(cache="sessions") == ["holdfast.W001"]
-    assert check(settings={"eviction": "none"}) == ["holdfast.E002"]
+def test_aliases_of_one_cache_need_equal_settings() -> None:
+    url = "http://127.0.0.1:1"
+    with override_settings(CACHES={"default": alias(url), "other": alias(url, settings={"eviction": "none"})}):
+        assert [message.id for message in checks.run_checks(tags=["caches"])] == ["holdfast.E002"]

@@ -11,6 +11,7 @@ from contextlib import ExitStack, contextmanager
 from datetime import timedelta
 from importlib import import_module
 from pathlib import Path
+from threading import Thread
 from typing import Any
 from uuid import uuid4
 
@@ -28,6 +29,7 @@ os.environ["DJANGO_SETTINGS_MODULE"] = "django_site"
 django.setup()
 jobs = import_module("django_jobs")
 TESTS = Path(__file__).parent
+DAILY = {"task": "django_jobs.echo", "cron": "@daily", "args": [1]}
 
 
 class Site:
@@ -36,7 +38,12 @@ class Site:
     def __init__(self, stack: ExitStack, url: str, **queue: object) -> None:
         self._stack, self.prefix = stack, f"{uuid4().hex}."
         settings = {"visibility": 600, "backoff": 0} | queue
-        self._options = {"url": url, "prefix": self.prefix, "queue": settings, "request_timeout": TIMEOUT}
+        self._options: dict[str, object] = {
+            "url": url,
+            "prefix": self.prefix,
+            "queue": settings,
+            "request_timeout": TIMEOUT,
+        }
         stack.enter_context(with_options(self._options))
         self.client = stack.enter_context(Holdfast(url, request_timeout=TIMEOUT))
         self.queue, self.records = (
@@ -44,8 +51,11 @@ class Site:
             self.client.cache(f"{self.prefix}results"),
         )
 
-    def start_worker(self, *arguments: str) -> subprocess.Popen[str]:
-        variables = {"TASK_OPTIONS": json.dumps(self._options), "PYTHONPATH": f"{TESTS}:{TESTS.parent / 'src'}"}
+    def start_worker(self, *arguments: str, **options: object) -> subprocess.Popen[str]:
+        variables = {
+            "TASK_OPTIONS": json.dumps(self._options | options),
+            "PYTHONPATH": f"{TESTS}:{TESTS.parent / 'src'}",
+        }
         command = [sys.executable, "-m", "django", "holdfast_worker", "--verbosity", "0", *arguments]
         pipe = subprocess.PIPE
         worker = subprocess.Popen(command, env=os.environ | variables, stdin=pipe, stdout=pipe, stderr=pipe, text=True)
@@ -98,6 +108,7 @@ def test_results_are_recorded(site: Site) -> None:
     expected = {"exit": SystemExit, "large": HoldfastError, "nan": ValueError, "opaque": TypeError, "keys": TypeError}
     failing = {how: jobs.misbehave.enqueue(how) for how in expected}
     worker = site.start_worker("--concurrency", "2")
+    Thread(target=list, args=[worker.stderr], daemon=True).start()  # the tracebacks would fill the pipe
 
     assert (finished(plain).return_value, plain.attempts) == ({"a": [1, "2"]}, 1)
     assert plain.enqueued_at <= plain.started_at == plain.last_attempted_at <= plain.finished_at
@@ -106,17 +117,113 @@ def test_results_are_recorded(site: Site) -> None:
     assert {(result.status, result.attempts) for result in failing.values()} == {("FAILED", 1)}
     await_line(worker.stdout, f"RUNNING {plain.id}")
     await_line(worker.stdout, f"SUCCESSFUL {plain.id}")
+    eventually(lambda: counts(site.queue) == {"dead": len(failing)})
+    assert "convert the keys" in failing["keys"].errors[0].traceback
+    assert "serializer" not in failing["keys"].errors[0].traceback
+
+
+def test_failed_task_is_logged_and_a_redrive_runs_it_again(site: Site) -> None:
+    result, worker = jobs.flaky.enqueue(1, "no such order"), site.start_worker()
+    await_line(worker.stderr, "LookupError: no such order")
+    eventually(lambda: counts(site.queue) == {"dead": 1})
+    assert (finished(result).status, result.attempts) == ("FAILED", 1)
+
+    assert site.queue.redrive(reason="django_jobs.flaky: LookupError('no such order')") == 1
+    assert reach(result, "SUCCESSFUL").return_value == 2
+    assert [error.exception_class for error in result.errors] == [LookupError]
     eventually(lambda: counts(site.queue) == {})
 
 
+def test_task_is_retried_as_often_as_it_declares(site: Site) -> None:
+    recovering, failing = jobs.flaky.enqueue(2), jobs.flaky.enqueue(5)
+    site.start_worker()
+    assert (finished(recovering).return_value, len(recovering.errors)) == (3, 2)
+    assert (finished(failing).status, failing.attempts) == ("FAILED", 3)
+
+    eventually(lambda: counts(site.queue) == {"dead": 1})
+    site.queue.redrive()
+    assert reach(failing, "SUCCESSFUL").return_value == 6
+
+
+def test_retry_waits_for_the_backoff_of_its_queue(stack: ExitStack, url: str) -> None:
+    site = Site(stack, url, backoff=3600)
+    result = jobs.flaky.enqueue(1)
+    site.start_worker()
+    eventually(lambda: counts(site.queue) == {"delayed": 1})
+    assert (reach(result, "READY").attempts, result.finished_at, len(result.errors)) == (1, None, 1)
+
+
+def test_retries_are_never_cut_short_by_the_queue(stack: ExitStack, url: str) -> None:
+    too_few = with_options({"url": url, "queue": {"failures_max": 2}})
+    with too_few, pytest.raises(tasks.exceptions.InvalidTask, match="'failures_max': 3"):
+        jobs.flaky.enqueue(1)
+    site = Site(stack, url, failures_max=3)
+    site.queue.create(failures_max=1, backoff=0, visibility=600)
+    result = jobs.flaky.enqueue(2)
+    site.start_worker()
+    assert finished(result).status == "SUCCESSFUL"
+
+
+def test_worker_exits_after_max_tasks(site: Site) -> None:
+    results = [jobs.echo.using(queue_name=name).enqueue(1) for name in ["default", "other"] * 4]
+    assert site.start_worker("--max-tasks=3", "--concurrency=2").wait(TIMEOUT) == 0
+    statuses = [jobs.echo.get_result(result.id).status for result in results]
+    assert sorted(statuses) == ["READY"] * 5 + ["SUCCESSFUL"] * 3
+    assert counts(site.queue).keys() <= {"ready"}
+
+
+def test_each_occurrence_runs_once_through_a_deployment_that_renames_it(site: Site, tmp_path: Path) -> None:
+    def schedules(label: str) -> dict[str, object]:
+        declared = {"task": "django_jobs.tick", "cron": "* * * * * *", "overlap": "allow"}
+        return {label: declared | {"args": [str(ticks)], "kwargs": {"label": label}}}
+
+    def seconds(label: str) -> list[int]:
+        return sorted(int(line.split()[1]) for line in ticks.read_text().splitlines() if line.startswith(label))
+
+    def names() -> list[str]:
+        return [each.name.removeprefix(site.prefix) for each in site.queue.schedules()]
+
+    (ticks := tmp_path / "ticks").touch()
+    site.queue.create()
+    site.queue.schedule("by-hand", "", cron="@yearly", paused=True)
+    old = site.start_worker(schedules=schedules("old"))
+    eventually(lambda: seconds("old"))
+    new = [site.start_worker("--verbosity=1", schedules=schedules("new")) for _ in range(2)]
+    for worker in new:
+        await_line(worker.stdout, "Serving")
+    count = len(seconds("old"))
+    eventually(lambda: len(seconds("old")) >= count + 2)
+    assert set(names()) == {"by-hand", "default:old"}
+
+    old.terminate()
+    eventually(lambda: len(seconds("new")) >= 3)
+    assert set(names()) == {"by-hand", "default:new"}
+    assert len(set(seconds(""))) == len(seconds(""))
+    assert max(seconds("old")) < min(seconds("new"))
+
+    last = site.start_worker("--verbosity=1")
+    await_line(last.stdout, "Serving")
+    for worker in new:
+        worker.terminate()
+    eventually(lambda: names() == ["by-hand"])
+    assert old.wait(TIMEOUT) == 0
+
+
+def test_worker_does_not_start_with_a_schedule_that_the_cluster_refuses(site: Site) -> None:
+    worker = site.start_worker(schedules={"never": {"task": "django_jobs.echo", "cron": "0 0 30 2 *", "args": [1]}})
+    await_line(worker.stderr, "cannot declare the schedule")
+    assert (worker.wait(TIMEOUT), site.queue.schedules()) == (1, [])
+
+
 def test_tasks_run_by_priority_and_not_before_their_time(site: Site) -> None:
-    results = [jobs.echo.using(priority=priority).enqueue(priority) for priority in (-100, -1, 0, 1, 100)]
+    priorities = [-100, -10, -1, 0, 1, 5, 10, 20, 50, 100]
+    results = [jobs.echo.using(priority=priority).enqueue(priority) for priority in priorities]
     soon, past, distant = (
         jobs.echo.using(run_after=timezone.now() + timedelta(seconds=seconds)).enqueue(0) for seconds in (2, -5, 3600)
     )
     site.start_worker()
     order = sorted(map(finished, results), key=lambda result: result.started_at)
-    assert [result.return_value for result in order] == [100, 1, 0, -1, -100]
+    assert [result.return_value for result in order] == priorities[::-1]
     # The cluster's clock may differ slightly from that of this process.
     assert finished(soon).started_at > soon.task.run_after - timedelta(seconds=0.5)
     assert finished(past).status == "SUCCESSFUL"
@@ -178,7 +285,8 @@ def test_frozen_worker_does_not_overwrite_its_successor(stack: ExitStack, url: s
 
 
 def test_task_that_kills_its_workers_is_repeated_and_then_fails(stack: ExitStack, url: str) -> None:
-    site = Site(stack, url, visibility=2, failures_max=100)
+    site = Site(stack, url)
+    site.queue.create(visibility=2, backoff=0, failures_max=100)
     result = jobs.misbehave.enqueue("crash")
     assert site.start_worker().wait(TIMEOUT) == -signal.SIGKILL
     reach(result, "READY")
@@ -224,9 +332,19 @@ def test_messages_are_checked_against_their_records(site: Site) -> None:
         ({"queue": {"rate": "10/s"}}, "'rate' must be a dict"),
         ({"queue": {"rate": {"count": 10, "seconds": 1}}}, "use one of count, per, burst"),
         ({"result_ttl": 0}, "result_ttl must be positive"),
+        ({"schedules": [DAILY]}, "must be a dict from names"),
+        ({"schedules": {"a": DAILY}, "queue": {"shards": 2}}, "one shard"),
+        ({"schedules": {"a": DAILY | {"schedule": 60}}}, "use one of task, cron, zone"),
+        ({"schedules": {"a": DAILY | {"task": "django_jobs.typo"}}}, "cannot import the task"),
+        ({"schedules": {"a": DAILY | {"cron": "daily"}}}, "must have five fields"),
+        ({"schedules": {"a": DAILY | {"cron": "2 30 * * *"}}}, "the hour in 'cron' must be at most 23"),
+        ({"schedules": {"a": DAILY | {"zone": "Berlin"}}}, "such as 'Europe/Berlin'"),
+        ({"schedules": {"a": DAILY | {"args": []}}}, "missing a required argument: 'value'"),
     ],
 )
 def test_wrong_option_fails_the_system_check(options: object, remedy: str) -> None:
+    if isinstance(options, dict) and "schedules" in options:
+        options |= {"url": "http://127.0.0.1:1"}
     with with_options(options), pytest.raises(CommandError, match=remedy):
         call_command("check")
 
@@ -238,7 +356,9 @@ def test_options_are_checked_before_any_task_is_imported() -> None:
     assert (check.returncode, "holdfast.E003" in check.stderr) == (1, True)
 
 
-@pytest.mark.parametrize("arguments", ["--queue=typo", "--backend=typo", "--concurrency=0", "--shutdown-timeout=-1"])
+@pytest.mark.parametrize(
+    "arguments", ["--queue=typo", "--backend=typo", "--concurrency=0", "--max-tasks=0", "--shutdown-timeout=-1"]
+)
 def test_wrong_argument_is_refused(site: Site, arguments: str) -> None:
     with pytest.raises(CommandError, match=r"typo|must be"):
         call_command("holdfast_worker", arguments)

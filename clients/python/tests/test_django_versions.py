@@ -16,7 +16,13 @@ DJANGO6 = TESTS.parents[2] / "target/tools/django6/bin/python"
 @pytest.mark.skipif(django.VERSION >= (6,), reason="these tests are already running with Django 6")
 @pytest.mark.skipif(not DJANGO6.exists(), reason="run clients/conformance/prepare")
 def test_backends_work_with_django_6(url: str) -> None:
-    command = [str(DJANGO6), "-m", "pytest", "-q", "test_django_cache.py", "test_django_tasks.py"]
+    command = [
+        str(DJANGO6),
+        "-m",
+        "pytest",
+        "-q",
+        *(f"test_django_{each}.py" for each in ("cache", "sessions", "tasks")),
+    ]
     subprocess.run(command, cwd=TESTS, env=os.environ | {"HOLDFAST_TEST_URL": url}, check=True, timeout=900)
 
 

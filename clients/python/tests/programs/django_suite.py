@@ -30,9 +30,15 @@ settings.configure(
 django.setup()
 caching, sessions = import_module("cache.tests"), import_module("sessions_tests.tests")
 
+OurSessionTests = type(
+    "OurSessionTests",
+    (sessions.SessionTestsMixin, TestCase),
+    {"backend": import_module("holdfast_client.django.sessions").SessionStore},
+)
 CASES = [
     ((caching.BaseCacheTests, TestCase), caching.caches_setting_for_tests(alias(""), {"cull", "zero_cull"})),
     ((caching.CacheMiddlewareTest,), {"default": alias(""), "other": alias("-other", TIMEOUT="1")}),
+    ((OurSessionTests,), {"default": alias("")}),
     ((sessions.CacheSessionTests,), {"default": alias("")}),
     ((sessions.CacheDBSessionTests,), {"default": alias("")}),
 ]

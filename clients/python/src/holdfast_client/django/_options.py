@@ -1,5 +1,6 @@
 """Validates the options of the backends, and shares their clients."""
 
+import math
 from collections.abc import Callable, Collection, Mapping
 from typing import Any, Literal, TypeVar, get_args, get_origin, get_type_hints, is_typeddict
 
@@ -54,6 +55,13 @@ def text_option(option: str, value: object) -> str:
     if not isinstance(value, str) or not value:
         raise ValueError(f"{option!r} must be a string that is not empty, but is {value!r}")
     return value
+
+
+def lifetime(timeout: float | None) -> float | None:
+    """Converts a timeout of Django to the client's `ttl`. Returns None if it expires at once."""
+    if timeout is None:
+        return math.inf
+    return min(float(timeout), LIFETIME_MAX) if float(timeout) > 0 else None
 
 
 def creating(call: Callable[[], T], missing_code: str, create: Callable[[], object]) -> T:

@@ -1,41 +1,65 @@
 """Runs the tasks that a worker receives."""
 
+import itertools
+import math
 import os
 import socket
 import uuid
 from collections.abc import Callable
 from dataclasses import replace
+from typing import NoReturn
 
 from django.db import close_old_connections
 from django.tasks import Task, TaskContext
 from django.tasks.signals import task_finished, task_started
-from django.utils.json import normalize_json
 
 from .. import HoldfastError, Message, RetryLaterError, UnprocessableError
+from .._callbacks import InterruptedCallbackError
 from .._errors import OUTAGES
-from .._runtime import log
-from .._values import encode
-from ._records import Record, now
+from .._runtime import block, log
+from .._worker import AsyncWorker
+from ._records import Record, as_json, now
+from ._retries import Retries
 from .tasks import HoldfastBackend
 
 _RETRY_SECONDS = 1
+_REASON_LENGTH_MAX = 255
 _FULL_STATUSES = (429, 507)
 
 
-class TaskRunner:
-    """Records the start of a task, calls it, and records its outcome. Only then is the message acknowledged."""
+class TaskFailedError(Exception):
+    """Fails a delivery. Its text is the reason that the queue records, and its cause is logged."""
 
-    def __init__(self, backend: HoldfastBackend) -> None:
+    def __init__(self, record: Record, cause: BaseException) -> None:
+        super().__init__(f"{record.path}: {cause!r}"[:_REASON_LENGTH_MAX])
+
+    def __repr__(self) -> str:
+        return str(self)
+
+
+class TaskGivenUpError(TaskFailedError, UnprocessableError):
+    """Makes the message a dead letter."""
+
+
+class TaskRunner:
+    """Records the start of a task, calls it, and records its outcome. Only then is the message settled."""
+
+    def __init__(self, backend: HoldfastBackend, tasks_max: int | None) -> None:
         self.running: set[int] = set()
         """Identifies the messages that are being handled."""
         self._backend, self._store = backend, backend.store
+        self._tasks_max, self._numbers = tasks_max or math.inf, itertools.count(1)
         self._worker_id = f"{os.getpid()}@{socket.gethostname()}:{uuid.uuid4().hex[:8]}"
 
     def handle(self, message: Message) -> None:
         try:
-            sent = Record.parse(message.json())
-        except (AttributeError, TypeError, ValueError) as error:
+            sent = Record.of(message)
+        except (AttributeError, KeyError, TypeError, ValueError) as error:
             raise UnprocessableError("the message is not a task; send other messages to another queue") from error
+        if (number := next(self._numbers)) >= self._tasks_max:
+            block(self._stop_receiving())
+        if number > self._tasks_max:
+            raise InterruptedCallbackError  # releases the message
         self.running.add(id(message))
         close_old_connections()
         try:
@@ -44,41 +68,61 @@ class TaskRunner:
             self.running.discard(id(message))
             close_old_connections()
 
+    async def _stop_receiving(self) -> None:
+        for activity in self._store.client._inner._context.process.activities:
+            if isinstance(activity, AsyncWorker):
+                activity._begin_stop(math.inf)
+
     def _run(self, message: Message, sent: Record) -> None:
         try:
             task = sent.task(self._backend.alias)
         except Exception:
             # Another worker may know the task. If none does, the record must lead to the dead letter.
-            if self._update(message, sent, lambda record: replace(record, status="READY")):
+            if self._update(message, sent, lambda record: replace(record, status="READY", finished_at=None)):
                 raise
             return
         if not (started := self._update(message, sent, self._start)):
             return
         task_started.send_robust(type(self._backend), task_result=started.result(task))
         try:
-            outcome = replace(started, status="SUCCESSFUL", return_value=_call(task, started), finished_at=now())
+            value = _call(task, started)
         except BaseException as error:
-            self._finish(message, task, started.failed(error))  # Django's receiver logs the current exception
-            return
+            self._fail(message, task, started, error, Retries.of(task))
         try:
-            self._finish(message, task, outcome)
+            value = as_json("the return value", value)
+        except Exception as error:
+            self._fail(message, task, started, error, Retries())  # the task itself has done its work
+        try:
+            self._finish(message, task, replace(started, status="SUCCESSFUL", return_value=value, finished_at=now()))
         except HoldfastError as error:
             if error.status != 413:
                 raise
             error.add_note("The result of the task is too large. Store it elsewhere, and return its id.")
-            self._finish(message, task, started.failed(error))
+            self._fail(message, task, started, error, Retries())
+
+    def _fail(self, message: Message, task: Task, started: Record, error: BaseException, retries: Retries) -> NoReturn:
+        """Must be called while the error is being handled, because Django's receiver logs the current exception."""
+        failed = started.failed(error)
+        if started.retries < retries.times and isinstance(error, retries.on):
+            waiting = replace(failed, status="READY", finished_at=None, retries=started.retries + 1)
+            self._update(message, waiting, lambda _: waiting)
+            raise TaskFailedError(started, error) from error
+        self._finish(message, task, replace(failed, retries=0))  # a redrive has all retries again
+        raise TaskGivenUpError(started, error) from error
 
     def _start(self, record: Record) -> Record:
         time, workers = now(), [*record.worker_ids, self._worker_id]
         first = record.started_at or time
-        return replace(record, status="RUNNING", started_at=first, last_attempted_at=time, worker_ids=workers)
+        return replace(
+            record, status="RUNNING", started_at=first, last_attempted_at=time, finished_at=None, worker_ids=workers
+        )
 
     def _finish(self, message: Message, task: Task, outcome: Record) -> None:
         if self._update(message, outcome, lambda _: outcome):
             task_finished.send_robust(type(self._backend), task_result=outcome.result(task))
 
     def _update(self, message: Message, fallback: Record, change: Callable[[Record], Record]) -> Record | None:
-        """Changes the stored record, or `fallback` if there is none. Returns None if the task has already finished.
+        """Changes the stored record, or `fallback` if there is none. Returns None if the task has already succeeded.
 
         Waits through an outage or a full cache for as long as the delivery lasts, so that the task is not repeated.
         """
@@ -89,7 +133,7 @@ class TaskRunner:
                 record = Record.parse(entry.json()) if entry else fallback
                 if changed and entry and (record.fence, record.status) == (changed.fence, changed.status):
                     return changed  # only the response to the write was lost
-                if entry and record.finished:
+                if entry and record.status == "SUCCESSFUL":
                     return None
                 if record.fence > message.fence:
                     log.warning("leaving the task %s to the worker that has received it since", record.id)
@@ -108,6 +152,4 @@ class TaskRunner:
 def _call(task: Task, record: Record) -> object:
     result = record.result(task)
     context = [TaskContext(task_result=result)] if task.takes_context else []
-    value = normalize_json(task.call(*context, *result.args, **result.kwargs))
-    encode([value])  # a value such as NaN must fail the task, and not the writing of its record
-    return value
+    return task.call(*context, *result.args, **result.kwargs)

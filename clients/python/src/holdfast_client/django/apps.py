@@ -9,8 +9,10 @@ from django.core.cache import caches
 from django.core.exceptions import ImproperlyConfigured
 
 from .cache import HoldfastCache
+from .sessions import session_backend
 
-_CACHED_SESSIONS = "django.contrib.sessions.backends.cache"
+_DJANGOS_SESSIONS = "django.contrib.sessions.backends.cache"
+_OUR_SESSIONS = "holdfast_client.django.sessions"
 
 
 class HoldfastConfig(AppConfig):  # type: ignore[misc]
@@ -19,6 +21,7 @@ class HoldfastConfig(AppConfig):  # type: ignore[misc]
 
     def ready(self) -> None:
         checks.register(check_caches, checks.Tags.caches)
+        checks.register(check_sessions, checks.Tags.caches)
         if django.VERSION >= (6,):
             import_module("django.tasks")  # only its import registers the check of the task backends
 
@@ -39,11 +42,16 @@ def check_caches(**kwargs: object) -> Iterator[checks.CheckMessage]:
             message = f"CACHES[{first!r}] also uses the cache {target.name!r}, but with other settings"
             hint = "Give each alias its own cache with the option 'cache'."
             yield checks.Error(message, hint, obj=f"CACHES[{alias!r}]", id="holdfast.E002")
-        if _holds_sessions(alias) and target.settings.get("eviction") != "none":
-            message = "This cache holds the only copy of the sessions, but may evict them before they expire"
-            hint = "Give them their own alias with OPTIONS = {'cache': 'sessions', 'settings': {'eviction': 'none'}}."
-            yield checks.Warning(message, hint, obj=f"CACHES[{alias!r}]", id="holdfast.W001")
 
 
-def _holds_sessions(alias: str) -> bool:
-    return bool(settings.SESSION_ENGINE == _CACHED_SESSIONS and alias == settings.SESSION_CACHE_ALIAS)
+def check_sessions(**kwargs: object) -> Iterator[checks.CheckMessage]:
+    try:
+        session_backend()
+    except ImproperlyConfigured as error:
+        if settings.SESSION_ENGINE == _OUR_SESSIONS:
+            yield checks.Error(str(error), obj="SESSION_ENGINE", id="holdfast.E004")
+    else:
+        if settings.SESSION_ENGINE == _DJANGOS_SESSIONS:
+            message = "This engine logs a visitor out whenever it cannot reach the cluster"
+            hint = f"Set SESSION_ENGINE to {_OUR_SESSIONS!r}. Existing sessions stay valid."
+            yield checks.Error(message, hint, obj="SESSION_ENGINE", id="holdfast.E004")

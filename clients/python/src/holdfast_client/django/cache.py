@@ -4,8 +4,6 @@ import functools
 import inspect
 import math
 import operator
-import pickle
-import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, TypeVar
 
@@ -13,49 +11,17 @@ from asgiref.sync import sync_to_async
 from django.conf import settings
 from django.core.cache.backends.base import DEFAULT_TIMEOUT, BaseCache
 
-from .. import BatchError, Cache, CacheSettings, Entry, Holdfast, HoldfastError
-from .._entries import DIGEST_MARKER, digest
+from .. import BatchError, Cache, Entry, HoldfastError
+from .._entries import digest
 from .._runtime import log
-from .._values import seconds
-from ._options import CLIENT_OPTIONS, LIFETIME_MAX, creating, creation_settings, known_options, shared, text_option
+from ._entries import PREFIX_BYTES_MAX, decode, encode, stored_key, visible_part
+from ._lock import CacheLock
+from ._options import lifetime, shared
+from ._target import Target
 
-__all__ = ["HoldfastCache"]
+__all__ = ["CacheLock", "HoldfastCache"]
 
 T = TypeVar("T")
-
-_TAGS = ("django",)
-"""Every entry has this tag, because a writer may purge a tag, but only an operator may clear a cache."""
-
-_SETTINGS = ("max_bytes", "eviction", "jitter", "copies", "backing")
-_TIMEOUT_SECONDS = 8
-"""If a leader stops responding, writes pause for over 4 s, and one attempt of three may go to that node."""
-
-_NEEDS_DIGEST = re.compile(rf"\A(\.{{0,2}}\Z|{DIGEST_MARKER})|[\ud800-\udfff]|django\.contrib\.sessions\.")
-"""The keys that the client would refuse or confuse with a digest. It replaces long keys itself.
-
-Also those of sessions: they contain the cookie, and keys appear in errors, access logs and the audit trail.
-"""
-
-_SESSION_KEY = re.compile(r"django\.contrib\.sessions\.cache[a-z0-9]+")
-"""A session that exists only in the cache, unlike one of the engine `cached_db`."""
-
-
-class _Target:
-    """The cache in the cluster that an alias uses."""
-
-    def __init__(self, location: str | Sequence[str], given: object) -> None:
-        options = known_options("OPTIONS", given, ["cache", "settings", *CLIENT_OPTIONS])
-        self.name = text_option("cache", options.pop("cache", "django"))
-        self.settings = creation_settings("settings", options.pop("settings", {}), CacheSettings, _SETTINGS)
-        # The creation of the cache is subject to request_timeout, so each of the two is the other's default.
-        limit = seconds("cache_timeout", options.get("cache_timeout") or _TIMEOUT_SECONDS)
-        options.setdefault("cache_timeout", options.setdefault("request_timeout", limit))
-        client = Holdfast(location.replace(";", ",") or None if isinstance(location, str) else location, **options)
-        self.urls = frozenset(client._inner._context.config.urls)
-        self.cache = client.cache(self.name)
-
-    def create(self) -> None:
-        self.cache.create(**self.settings)
 
 
 class HoldfastCache(BaseCache):  # type: ignore[misc]
@@ -65,15 +31,20 @@ class HoldfastCache(BaseCache):  # type: ignore[misc]
         super().__init__({name: value for name, value in params.items() if name != "OPTIONS"})
         self._arguments = location, params.get("OPTIONS", {})
         if not any(app.startswith(__package__) for app in settings.INSTALLED_APPS):
-            shared(_Target, *self._arguments)  # without our system check, a wrong option fails Django's own
+            shared(Target, *self._arguments)  # without our system check, a wrong option fails Django's own
 
     @functools.cached_property
-    def target(self) -> _Target:
-        return shared(_Target, *self._arguments)
+    def target(self) -> Target:
+        return shared(Target, *self._arguments)
+
+    @functools.cached_property
+    def _tags(self) -> tuple[str]:
+        """Selects the entries with this `KEY_PREFIX`. A writer may purge a tag, but may not clear a cache."""
+        return (f"django:{digest(str(self.key_prefix).encode())[-16:]}" if self.key_prefix else "django",)
 
     def get(self, key: object, default: object = None, version: int | None = None) -> Any:
         entry = self._get(self._key(key, version))
-        return _decode(entry.data) if entry else default
+        return decode(entry.data) if entry else default
 
     def has_key(self, key: object, version: int | None = None) -> bool:
         return self._get(self._key(key, version)) is not None
@@ -81,25 +52,25 @@ class HoldfastCache(BaseCache):  # type: ignore[misc]
     def get_many(self, keys: Iterable[T], version: int | None = None) -> dict[T, Any]:
         stored = {key: self._key(key, version) for key in keys}
         found = self._call(lambda cache: cache.get_many(stored.values()))
-        return {key: _decode(entry.data) for key in stored if (entry := found.get(stored[key])) and not entry.stale}
+        return {key: decode(entry.data) for key in stored if (entry := found.get(stored[key])) and not entry.stale}
 
     def set(self, key: object, value: object, timeout: Any = DEFAULT_TIMEOUT, version: int | None = None) -> None:
         stored, ttl = self._key(key, version), self._ttl(timeout)
-        if ttl is None or not self._put(key, stored, value, ttl):
+        if ttl is None or not self._put(stored, value, ttl):
             self._call(lambda cache: cache.delete(stored))
 
     def add(self, key: object, value: object, timeout: Any = DEFAULT_TIMEOUT, version: int | None = None) -> bool:
         stored, ttl = self._key(key, version), self._ttl(timeout)
-        return self._get(stored) is None if ttl is None else self._put(key, stored, value, ttl, if_absent=True)
+        return self._get(stored) is None if ttl is None else self._put(stored, value, ttl, if_absent=True)
 
     def set_many(self, data: Mapping[T, object], timeout: Any = DEFAULT_TIMEOUT, version: int | None = None) -> list[T]:
         if (ttl := self._ttl(timeout)) is None:
             self.delete_many(data, version)
             return []
         stored = {key: self._key(key, version) for key in data}
-        values = {stored[key]: _encode(value) for key, value in data.items()}
+        values = {stored[key]: encode(value) for key, value in data.items()}
         try:
-            self._call(lambda cache: cache.set_many(values, ttl=ttl, tags=_TAGS))
+            self._call(lambda cache: cache.set_many(values, ttl=ttl, tags=self._tags))
         except BatchError as error:
             log.warning("cannot cache some values in %s: %s", self.target.name, error)
             refused = {key for key, result in zip(values, error.results, strict=True) if result != key}
@@ -113,8 +84,10 @@ class HoldfastCache(BaseCache):  # type: ignore[misc]
         if not callable(default) or (ttl := self._ttl(timeout)) is None:
             return super().get_or_set(key, default, timeout, version)
         if entry := self._get(stored := self._key(key, version)):
-            return _decode(entry.data)
-        return _decode(self.target.cache.get_or_load(stored, lambda: _encode(default()), ttl=ttl, tags=_TAGS))
+            return decode(entry.data)
+        # The other caller's load may need something that this one holds, such as a row lock.
+        cache, wait = self.target.cache, self.target.timeout
+        return decode(cache.get_or_load(stored, lambda: encode(default()), ttl=ttl, tags=self._tags, wait=wait))
 
     async def aget_or_set(
         self, key: object, default: object, timeout: Any = DEFAULT_TIMEOUT, version: int | None = None
@@ -128,22 +101,36 @@ class HoldfastCache(BaseCache):  # type: ignore[misc]
         async def load() -> str | bytes:
             value = default()
             # Pickling a queryset runs its query, which Django refuses on an event loop.
-            return await sync_to_async(_encode)(await value if inspect.isawaitable(value) else value)
+            return await sync_to_async(encode)(await value if inspect.isawaitable(value) else value)
 
         if (ttl := self._ttl(timeout)) is None:
             data = await load()
         else:
-            data = await self.target.cache._inner.get_or_load(self._key(key, version), load, ttl=ttl, tags=_TAGS)
-        return await sync_to_async(_decode)(data)
+            cache, wait = self.target.cache._inner, self.target.timeout
+            data = await cache.get_or_load(self._key(key, version), load, ttl=ttl, tags=self._tags, wait=wait)
+        return await sync_to_async(decode)(data)
 
     def touch(self, key: object, timeout: Any = DEFAULT_TIMEOUT, version: int | None = None) -> bool:
         if (ttl := self._ttl(timeout)) is None:
             return self.delete(key, version)
         stored = self._key(key, version)
-        while entry := self._get(stored):
-            if self.target.cache.set(stored, entry, ttl=ttl, tags=_TAGS, if_version=entry.version):
-                return True
-        return False
+        return self._call(lambda cache: cache.touch(stored, ttl=ttl))
+
+    def ttl(self, key: object, version: int | None = None) -> int | None:
+        """Returns the remaining seconds, as django-redis does: 0 if the key is missing, None if it never expires."""
+        remaining = self._remaining(key, version)
+        return None if remaining == math.inf else math.ceil(remaining)
+
+    def incr_version(self, key: object, delta: int = 1, version: int | None = None) -> int:
+        """Keeps the entry's lifetime, unlike the inherited method."""
+        old: int = self.version if version is None else version
+        value, remaining = self.get(key, self._missing_key, old), self._remaining(key, old)
+        if value is self._missing_key or not remaining:
+            raise ValueError(f"Key {key!r} not found; add it first")
+        if delta:
+            self.set(key, value, None if remaining == math.inf else remaining, old + delta)
+            self.delete(key, old)
+        return old + delta
 
     def incr(self, key: object, delta: int = 1, version: int | None = None) -> int:
         stored, amount = self._key(key, version), operator.index(delta)
@@ -167,10 +154,34 @@ class HoldfastCache(BaseCache):  # type: ignore[misc]
         stored = [self._key(key, version) for key in keys]
         self._call(lambda cache: cache.delete_many(stored))
 
-    def clear(self) -> None:
-        self._call(lambda cache: cache.purge(*_TAGS))
+    def delete_pattern(self, pattern: str, version: int | None = None) -> int:
+        """Deletes the keys that match a pattern of the form `prefix*`, and returns their number."""
+        if not pattern.endswith("*") or any(each in pattern[:-1] for each in "*?[\\"):
+            raise ValueError(f"the pattern {pattern!r} must be a prefix followed by *; call delete_many for other keys")
+        prefix = self.make_key(pattern[:-1], version)
+        if not self.make_key(pattern, version).startswith(prefix):
+            raise ValueError("KEY_FUNCTION does not end its result with the key; change it, or call delete_many")
+        if visible_part(prefix) != prefix:
+            raise ValueError(f"the prefix must be valid text of at most {PREFIX_BYTES_MAX} bytes; shorten it")
+        return self._call(lambda cache: cache.delete_prefix(prefix))
 
-    # The inherited forms of these would bypass the batches and the atomic increment.
+    def lock(
+        self,
+        key: object,
+        version: int | None = None,
+        timeout: float | None = None,
+        *,
+        blocking: bool = True,
+        blocking_timeout: float | None = None,
+    ) -> CacheLock:
+        """Returns a lock that is not acquired yet, as django-redis does."""
+        text = self.make_and_validate_key(key, version)
+        return CacheLock(self.target, text, timeout, blocking, blocking_timeout)
+
+    def clear(self) -> None:
+        self._call(lambda cache: cache.purge(*self._tags))
+
+    # The inherited forms of these would bypass the batches and the atomic increment, or lose a lifetime.
 
     async def aget_many(self, keys: Iterable[T], version: int | None = None) -> dict[T, Any]:
         return await sync_to_async(self.get_many)(keys, version)
@@ -186,46 +197,33 @@ class HoldfastCache(BaseCache):  # type: ignore[misc]
     async def aincr(self, key: object, delta: int = 1, version: int | None = None) -> int:
         return await sync_to_async(self.incr)(key, delta, version)
 
+    async def aincr_version(self, key: object, delta: int = 1, version: int | None = None) -> int:
+        return await sync_to_async(self.incr_version)(key, delta, version)
+
     def _key(self, key: object, version: int | None) -> str:
-        text: str = self.make_and_validate_key(key, version)
-        return digest(text.encode(errors="surrogatepass")) if _NEEDS_DIGEST.search(text) else text
+        return stored_key(self.make_and_validate_key(key, version))
 
     def _ttl(self, timeout: Any) -> float | None:
-        """Converts a timeout to the client's `ttl`. Returns None if it expires at once."""
-        limit: float | None = self.default_timeout if timeout is DEFAULT_TIMEOUT else timeout
-        if limit is None:
-            return math.inf
-        return min(float(limit), LIFETIME_MAX) if float(limit) > 0 else None
+        return lifetime(self.default_timeout if timeout is DEFAULT_TIMEOUT else timeout)
+
+    def _remaining(self, key: object, version: int | None) -> float:
+        stored = self._key(key, version)
+        return self._call(lambda cache: cache.remaining(stored))
 
     def _get(self, stored: str) -> Entry | None:
         entry = self._call(lambda cache: cache.get(stored))
         return None if entry is None or entry.stale else entry
 
-    def _put(self, key: object, stored: str, value: object, ttl: float, if_absent: bool = False) -> bool:
-        data = _encode(value)
+    def _put(self, stored: str, value: object, ttl: float, if_absent: bool = False) -> bool:
+        data = encode(value)
         try:
-            return self._call(lambda cache: cache.set(stored, data, ttl=ttl, tags=_TAGS, if_absent=if_absent))
+            return self._call(lambda cache: cache.set(stored, data, ttl=ttl, tags=self._tags, if_absent=if_absent))
         except HoldfastError as error:
             if error.status != 413:
-                raise
-            if _SESSION_KEY.fullmatch(str(key)):
-                error.add_note("The session is too large. Store less in it, or use the session engine cached_db.")
                 raise
             # Raising would fail a page that is merely too large to cache.
             log.warning("cannot cache a value of %d bytes in %s: %s", len(data), self.target.name, error)
             return False
 
     def _call(self, call: Callable[[Cache], T]) -> T:
-        target = self.target
-        return creating(lambda: call(target.cache), "cache-unknown", target.create)
-
-
-def _encode(value: object) -> str | bytes:
-    """Stores integers as text, which the server can increment."""
-    if type(value) is int and -(2**63) <= value < 2**63:
-        return str(value)
-    return pickle.dumps(value, pickle.HIGHEST_PROTOCOL)
-
-
-def _decode(data: str | bytes) -> Any:
-    return pickle.loads(data) if isinstance(data, bytes) and data.startswith(pickle.PROTO) else int(data)
+        return self.target.call(call)

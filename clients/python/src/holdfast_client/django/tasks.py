@@ -1,6 +1,5 @@
 """A backend for the tasks of Django 6."""
 
-import math
 import re
 import time
 import uuid
@@ -14,15 +13,17 @@ from django.tasks import Task, TaskResult
 from django.tasks.backends.base import BaseTaskBackend
 from django.tasks.exceptions import InvalidTask, TaskResultDoesNotExist
 from django.tasks.signals import task_enqueued
-from django.utils.json import normalize_json
 
 from .. import HoldfastError
 from ._options import LIFETIME_MAX, shared
-from ._records import Record, TaskStore, now
+from ._records import Record, as_json, now
+from ._retries import Retries, retry
+from ._schedules import Declaration, declarations
+from ._store import TaskStore
 
-__all__ = ["HoldfastBackend", "TaskAbandonedError"]
+__all__ = ["HoldfastBackend", "TaskAbandonedError", "retry"]
 
-_DEFAULT_LEVEL = 4
+_DEFAULT_FAILURES_MAX = 5
 
 
 class TaskAbandonedError(Exception):
@@ -30,7 +31,7 @@ class TaskAbandonedError(Exception):
 
 
 class HoldfastBackend(BaseTaskBackend):  # type: ignore[misc]
-    """`OPTIONS` has `url`, `prefix`, `queue`, `result_ttl` and the options of the client."""
+    """`OPTIONS` has `url`, `prefix`, `queue`, `result_ttl`, `schedules` and the options of the client."""
 
     supports_async_task = supports_defer = supports_get_result = supports_priority = True
 
@@ -38,12 +39,27 @@ class HoldfastBackend(BaseTaskBackend):  # type: ignore[misc]
     def store(self) -> TaskStore:
         return shared(TaskStore, self.options)
 
+    def schedules(self) -> dict[str, Declaration]:
+        try:
+            return declarations(self.alias, self.store, self.options.get("schedules", {}))
+        except ValueError as error:
+            raise ImproperlyConfigured(str(error)) from error
+
     def check(self, **kwargs: object) -> list[checks.CheckMessage]:
         try:
-            shared(TaskStore, self.options)
+            self.schedules()  # builds the store too
         except ImproperlyConfigured as error:
             return [checks.Error(str(error), obj=f"TASKS[{self.alias!r}]", id="holdfast.E003")]
         return []
+
+    def validate_task(self, task: Task) -> None:
+        super().validate_task(task)
+        times = Retries.of(task).times
+        if times and times >= self.store.queue_settings.get("failures_max", _DEFAULT_FAILURES_MAX):
+            raise InvalidTask(
+                f"the queue would give up on {task.module_path} before its {times} retries; "
+                f"set 'queue' in the OPTIONS of TASKS[{self.alias!r}] to {{'failures_max': {times + 1}}} or more"
+            )
 
     def enqueue(self, task: Task, args: Sequence[object], kwargs: Mapping[str, object]) -> TaskResult:
         self.validate_task(task)
@@ -53,8 +69,8 @@ class HoldfastBackend(BaseTaskBackend):  # type: ignore[misc]
         record = Record(
             id=uuid.uuid4().hex,
             path=task.module_path,
-            args=normalize_json(args),
-            kwargs=normalize_json(kwargs),
+            args=as_json("an argument", args),
+            kwargs=as_json("an argument", kwargs),
             queue_name=task.queue_name,
             priority=task.priority,
             run_after=task.run_after and task.run_after.isoformat(),
@@ -79,7 +95,7 @@ class HoldfastBackend(BaseTaskBackend):  # type: ignore[misc]
     def _submit(self, record: Record, delay: float) -> None:
         self.store.write(record, None, delay)
         try:
-            self.store.send(record, _level(record.priority), delay)
+            self.store.send(record, delay)
         except HoldfastError as error:
             if error.status:  # the message was refused; after an outage, the record expires instead
                 with suppress(HoldfastError):
@@ -102,8 +118,3 @@ class HoldfastBackend(BaseTaskBackend):  # type: ignore[misc]
         fate = f"is a dead letter ({message.failure or message.reason}); redrive it" if message else "was deleted"
         failed = record.failed(TaskAbandonedError(f"no worker finished the task, and its message {message_id} {fate}"))
         return replace(failed, finished_at=record.last_attempted_at or record.enqueued_at)
-
-
-def _level(priority: int) -> int:
-    """Maps -100 to 100 onto the queue's priorities 0 to 9, with a level of its own for the default."""
-    return _DEFAULT_LEVEL + (math.ceil(priority / 20) if priority > 0 else math.floor(priority / 25))

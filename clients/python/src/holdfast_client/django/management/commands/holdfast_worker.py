@@ -1,3 +1,4 @@
+import atexit
 import functools
 import logging
 import os
@@ -7,7 +8,9 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 import django
+from django.core.exceptions import ImproperlyConfigured
 from django.core.management import BaseCommand, CommandError
+from django.utils import autoreload
 
 from .... import HoldfastError
 from ...._blocking import run_workers
@@ -27,10 +30,19 @@ class Command(BaseCommand):  # type: ignore[misc]
         parser.add_argument(
             "--shutdown-timeout", type=float, help="How many seconds to wait for running tasks. By default, no limit."
         )
+        ending = parser.add_mutually_exclusive_group()
+        ending.add_argument("--max-tasks", type=int, help="How many tasks to run before exiting. By default, no limit.")
+        ending.add_argument("--reload", action="store_true", help="Restarts when the code changes; for development.")
+
+    def execute(self, *args: object, **options: Any) -> Any:
+        if options.get("reload"):  # includes the system checks, so that a faulty edit does not end the reloader
+            return autoreload.run_with_reloader(super().execute, *args, **options)
+        return super().execute(*args, **options)
 
     def handle(self, *args: object, **options: Any) -> None:
         backend = _backend(options["backend"])
-        from ..._runner import TaskRunner  # needs Django 6
+        from ..._runner import TaskRunner  # these need Django 6
+        from ..._schedules import Scheduler
 
         names = sorted(set(options["queue"] or backend.queues))
         if not names:
@@ -40,18 +52,24 @@ class Command(BaseCommand):  # type: ignore[misc]
         try:
             concurrency = positive_int("--concurrency", options["concurrency"])
             seconds_or_unlimited("--shutdown-timeout", options["shutdown_timeout"])
-        except ValueError as error:
+            tasks_max = None if options["max_tasks"] is None else positive_int("--max-tasks", options["max_tasks"])
+            scheduler = Scheduler(backend.alias, backend.store, backend.schedules())
+        except (ImproperlyConfigured, ValueError) as error:
             raise CommandError(error) from error
 
-        runner, store = TaskRunner(backend), backend.store
+        runner, store = TaskRunner(backend, tasks_max), backend.store
+        if options["reload"]:
+            atexit.register(store.client.close)  # the reloader exits without a signal to the workers
         starts = [functools.partial(store.queue(name).worker, runner.handle, concurrency=concurrency) for name in names]
         try:
             for name in names:
-                store.create_queue(name)
-            if options["verbosity"]:
-                self.stdout.write(f"Serving the queues {', '.join(names)}, each with a concurrency of {concurrency}.")
-                self.stdout.flush()
-            with suppress(KeyboardInterrupt):
+                store.prepare_queue(name)
+            with suppress(KeyboardInterrupt), scheduler.running():
+                if options["verbosity"]:
+                    self.stdout.write(
+                        f"Serving the queues {', '.join(names)}, each with a concurrency of {concurrency}."
+                    )
+                    self.stdout.flush()
                 run_workers(starts, options["shutdown_timeout"])
         except HoldfastError as error:
             raise CommandError(error) from error
