@@ -182,11 +182,15 @@ def test_lock_excludes_other_threads_until_it_is_released_or_times_out(backend: 
     with ThreadPoolExecutor(1) as other:
         with lock:
             assert (lock.owned(), other.submit(lock.owned).result()) == (True, False)
+            assert other.submit(lock.locked).result()
             assert not other.submit(lock.acquire).result()
             assert isinstance(other.submit(lock.__enter__).exception(), BusyError)
             assert isinstance(other.submit(lock.release).exception(), RuntimeError)
         assert other.submit(lock.acquire).result()
         other.submit(lock.release).result()
+    assert not lock.locked()
+    with pytest.raises(TypeError):
+        backend.lock("k", 30)  # a timeout in the position of the version would select another lock
 
     short = backend.lock("k", timeout=0.2)
     assert short.acquire()

@@ -172,6 +172,12 @@ def test_worker_exits_after_max_tasks(site: Site) -> None:
     assert counts(site.queue).keys() <= {"ready"}
 
 
+def test_worker_exits_if_max_tasks_is_reached_before_all_its_queues_are_served(site: Site) -> None:
+    result = jobs.echo.enqueue(1)
+    assert site.start_worker("--max-tasks=1").wait(TIMEOUT) == 0
+    assert finished(result).status == "SUCCESSFUL"
+
+
 def test_each_occurrence_runs_once_through_a_deployment_that_renames_it(site: Site, tmp_path: Path) -> None:
     def schedules(label: str) -> dict[str, object]:
         declared = {"task": "django_jobs.tick", "cron": "* * * * * *", "overlap": "allow"}
@@ -337,7 +343,11 @@ def test_messages_are_checked_against_their_records(site: Site) -> None:
         ({"schedules": {"a": DAILY | {"schedule": 60}}}, "use one of task, cron, zone"),
         ({"schedules": {"a": DAILY | {"task": "django_jobs.typo"}}}, "cannot import the task"),
         ({"schedules": {"a": DAILY | {"cron": "daily"}}}, "must have five fields"),
-        ({"schedules": {"a": DAILY | {"cron": "2 30 * * *"}}}, "the hour in 'cron' must be at most 23"),
+        ({"schedules": {"a": DAILY | {"cron": "2 30 * * *"}}}, "the hour in 'cron' must be from 0 to 23"),
+        ({"schedules": {"a": DAILY | {"cron": "0 0 0 * *"}}}, "from 1 to 31"),
+        ({"schedules": {"a": DAILY | {"cron": "0 0 * * monday"}}}, "the day of week"),
+        ({"schedules": {"a": DAILY | {"cron": "0 22-2 * * *"}}}, "cannot wrap around"),
+        ({"schedules": {"a": DAILY | {"cron": "0 0 1 * MON"}}}, "replace one of them"),
         ({"schedules": {"a": DAILY | {"zone": "Berlin"}}}, "such as 'Europe/Berlin'"),
         ({"schedules": {"a": DAILY | {"args": []}}}, "missing a required argument: 'value'"),
     ],
@@ -346,6 +356,12 @@ def test_wrong_option_fails_the_system_check(options: object, remedy: str) -> No
     if isinstance(options, dict) and "schedules" in options:
         options |= {"url": "http://127.0.0.1:1"}
     with with_options(options), pytest.raises(CommandError, match=remedy):
+        call_command("check")
+
+
+@pytest.mark.parametrize("cron", ["*/15 9-17 * * mon-fri", "0 0 L-2 JAN,JUL *", "0 0 LW * *", "0 0 8 ? * MON#2"])
+def test_valid_schedule_passes_the_system_check(cron: str) -> None:
+    with with_options({"url": "http://127.0.0.1:1", "schedules": {"a": DAILY | {"cron": cron}}}):
         call_command("check")
 
 

@@ -4,6 +4,9 @@ from typing import Self
 from .. import BusyError, Hold
 from .._entries import digest
 from .._grants import thread_or_task
+from .._runtime import block
+from .._transport import Request
+from .._values import segment
 from ._target import Target
 
 _PLAIN_KEY = re.compile(r"[\w:.@=+-]{1,120}", re.ASCII)
@@ -34,6 +37,11 @@ class CacheLock:
         hold = self._hold()
         del self._holds[thread_or_task()]
         hold.release()
+
+    def locked(self) -> bool:
+        """Returns whether any thread of any process holds the lock."""
+        lock = block(self._client._inner._context.json(Request("GET", f"locks/{segment(self.name)}")))
+        return bool(lock.get("holders"))
 
     def owned(self) -> bool:
         hold = self._holds.get(thread_or_task())

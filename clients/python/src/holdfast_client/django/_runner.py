@@ -13,7 +13,7 @@ from django.db import close_old_connections
 from django.tasks import Task, TaskContext
 from django.tasks.signals import task_finished, task_started
 
-from .. import HoldfastError, Message, RetryLaterError, UnprocessableError
+from .. import HoldfastError, Message, RetryLaterError, UnprocessableError, Worker
 from .._callbacks import InterruptedCallbackError
 from .._errors import OUTAGES
 from .._runtime import block, log
@@ -49,14 +49,22 @@ class TaskRunner:
         """Identifies the messages that are being handled."""
         self._backend, self._store = backend, backend.store
         self._tasks_max, self._numbers = tasks_max or math.inf, itertools.count(1)
+        self._exhausted = False
         self._worker_id = f"{os.getpid()}@{socket.gethostname()}:{uuid.uuid4().hex[:8]}"
 
-    def handle(self, message: Message) -> None:
+    def serve(self, queue_name: str, concurrency: int) -> Worker:
+        worker = self._store.queue(queue_name).worker(self._handle, concurrency=concurrency)
+        if self._exhausted:  # by the worker of another queue, while this one started
+            block(self._stop_receiving())
+        return worker
+
+    def _handle(self, message: Message) -> None:
         try:
             sent = Record.of(message)
         except (AttributeError, KeyError, TypeError, ValueError) as error:
             raise UnprocessableError("the message is not a task; send other messages to another queue") from error
         if (number := next(self._numbers)) >= self._tasks_max:
+            self._exhausted = True
             block(self._stop_receiving())
         if number > self._tasks_max:
             raise InterruptedCallbackError  # releases the message

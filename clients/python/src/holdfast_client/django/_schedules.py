@@ -1,7 +1,6 @@
 """Periodic tasks: their declarations in the settings, and the schedules in the cluster that follow them."""
 
 import inspect
-import re
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -10,16 +9,15 @@ from zoneinfo import ZoneInfo
 from django.conf import settings
 from django.tasks.exceptions import InvalidTask
 
-from .. import HoldfastError, Leadership, ScheduleOptions
+from .. import HoldfastError, Leadership, NotAllowedError, ScheduleOptions
 from .._runtime import block, log
+from ._cron import checked_cron
 from ._options import known_options, text_option
 from ._records import Record, as_json, import_task
 from ._store import TaskStore
 
 _REPAIR_SECONDS = 60
 _RETRY_SECONDS = 5
-_MACROS = ("@hourly", "@daily", "@weekly", "@monthly", "@yearly")
-_FIELDS = {"second": 59, "minute": 59, "hour": 23, "day of month": 31, "month": 12, "day of week": 7}
 
 
 @dataclass(frozen=True)
@@ -62,22 +60,11 @@ def _parse(alias: str, given: object) -> Declaration:
         run_after=None,
         enqueued_at="",
     )
-    cron, zone = _cron(declared.get("cron")), _zone(declared.get("zone", settings.TIME_ZONE))
+    cron, zone = (
+        checked_cron(text_option("cron", declared.get("cron"))),
+        _zone(declared.get("zone", settings.TIME_ZONE)),
+    )
     return Declaration(message, {"cron": cron, "zone": zone, "overlap": overlap, "priority": message.level})
-
-
-def _cron(given: object) -> str:
-    """Finds the common mistakes without a request. The cluster checks the rest when a worker starts."""
-    text = text_option("cron", given)
-    fields = text.split()
-    if text.lower() in _MACROS:
-        return text
-    if len(fields) not in (5, 6):
-        raise ValueError(f"'cron' must have five fields, as in '30 2 * * *', or be one of {', '.join(_MACROS)}")
-    for field, (unit, limit) in zip(reversed(fields), reversed(_FIELDS.items()), strict=False):
-        if any(int(number) > limit for number in re.findall(r"(?<![/\d])\d+", field)):
-            raise ValueError(f"the {unit} in 'cron' must be at most {limit}, but is {field}")
-    return text
 
 
 def _zone(given: object) -> ZoneInfo:
@@ -101,13 +88,19 @@ class Scheduler:
     @contextmanager
     def running(self) -> Iterator[None]:
         """Raises `HoldfastError` if the cluster would refuse a declaration."""
-        if not self._declared and not self._existing():
+        if not self._has_work():
             yield  # the site's key may have no rule for elections
             return
         for name, each in self._declared.items():
             self._verify(name, each)
         with self._store.client.election(self._owner).participate(self._lead):
             yield
+
+    def _has_work(self) -> bool:
+        try:
+            return bool(self._declared or self._existing())
+        except NotAllowedError:  # with a key for single queues, no worker could have declared a schedule
+            return False
 
     def _verify(self, name: str, declaration: Declaration) -> None:
         self._store.create_queue(declaration.message.queue_name)

@@ -168,9 +168,9 @@ class HoldfastCache(BaseCache):  # type: ignore[misc]
     def lock(
         self,
         key: object,
+        *,
         version: int | None = None,
         timeout: float | None = None,
-        *,
         blocking: bool = True,
         blocking_timeout: float | None = None,
     ) -> CacheLock:

@@ -60,7 +60,7 @@ class Command(BaseCommand):  # type: ignore[misc]
         runner, store = TaskRunner(backend, tasks_max), backend.store
         if options["reload"]:
             atexit.register(store.client.close)  # the reloader exits without a signal to the workers
-        starts = [functools.partial(store.queue(name).worker, runner.handle, concurrency=concurrency) for name in names]
+        starts = [functools.partial(runner.serve, name, concurrency) for name in names]
         try:
             for name in names:
                 store.prepare_queue(name)
