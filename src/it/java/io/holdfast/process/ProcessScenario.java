@@ -76,7 +76,8 @@ final class ProcessScenario {
 
     private void run(PackagedJar jar) throws IOException {
         cluster.node(NODE).wrapProcess(List.of("sh", "-c", "ulimit -n " + FILES_MAX + " && exec \"$@\"", "sh"));
-        cluster.start(NODE, jar.withOption("-Xmx100m"));
+        // The old generation is small, so that it fills well before the locks exceed their guaranteed share.
+        cluster.start(NODE, jar.withOption("-Xmx100m").withOption("-Xmn40m"));
         cluster.awaitReady();
         leakConnections();
         try (var _ = new Repeater(1, Duration.ofMillis(20), this::fillHeap)) {
