@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
+import io.holdfast.testing.ProveOnly;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -144,6 +145,7 @@ class ConsoleEveryPageIT extends ConsoleScenario {
     }
 
     @Test
+    @ProveOnly
     void pagesHaveNoSeriousAccessibilityViolations() throws IOException {
         page.addInitScript(ConsoleTools.file("axe-core/axe.min.js"));
         pages.forEach((path, text) -> {

@@ -8,6 +8,7 @@ import io.holdfast.fixture.Lane;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.memory.RawConnection.Response;
+import io.holdfast.testing.ProveOnly;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Small requests for large data end neither the node that receives them, nor the leader from which it fetches the data. */
 @Timeout(600)
 @Tag(Lane.MEMORY)
+@ProveOnly
 class RemoteDataMemoryIT {
 
     private static final int READERS = 300;
