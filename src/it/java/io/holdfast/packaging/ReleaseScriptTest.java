@@ -33,11 +33,11 @@ class ReleaseScriptTest {
                 stub ~/bin/jlink 'echo 25.0.1'
                 stub ~/bin/jar 'touch "$2"'
                 stub site/build 'mkdir -p site/target/html; cp docs/reference/clients.md site/target/html'
-                stub packages/check-jar 'test -f target/holdfast.jar'
+                stub packages/check-jar 'test -f target/holdfast-layers.jar'
                 stub packages/build 'mkdir target/packages; touch target/packages/holdfast.{tar.gz,deb}'
                 stub mvnw 'for module in clients/java/holdfast-*; do
                     mkdir -p target $module/target
-                    touch target/holdfast.jar $module/target/${module##*/}-1.2.0-RC1{,-sources,-javadoc}.jar
+                    touch target/holdfast{,-layers}.jar $module/target/${module##*/}-1.2.0-RC1{,-sources,-javadoc}.jar
                   done'
                 git add .
                 git commit -qm stubs
