@@ -1,11 +1,14 @@
 package io.holdfast.cache;
 
+import static io.holdfast.cache.CommandChecks.checkCondition;
+import static io.holdfast.cache.CommandChecks.checkNode;
+import static io.holdfast.cache.CommandChecks.checkedTags;
+
 import io.holdfast.core.Bounds;
 import io.holdfast.core.Command;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.ResourceCounter;
 import io.holdfast.core.Since;
-import io.holdfast.core.Text;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -442,22 +445,5 @@ public sealed interface CacheCommand extends Command {
         public ExpireNode {
             checkNode(node);
         }
-    }
-
-    private static void checkCondition(long ifVersion) {
-        Bounds.check("ifVersion", ifVersion, SOME_VERSION, Long.MAX_VALUE);
-    }
-
-    private static void checkNode(String node) {
-        Bounds.check("the length of a node's name", node.length(), 1, CacheLimits.NODE_LENGTH_MAX);
-    }
-
-    private static List<String> checkedTags(List<String> tags) {
-        Bounds.check("the number of tags", tags.size(), 0, CacheLimits.TAGS_MAX);
-        for (var tag : tags) {
-            Bounds.check("the length of a tag", tag.length(), 1, CacheLimits.TAG_LENGTH_MAX);
-            Text.check("a tag", tag);
-        }
-        return List.copyOf(tags);
     }
 }

@@ -94,12 +94,12 @@ public final class HttpProtocol extends Http11NioProtocol {
 
     @Override
     protected Processor createProcessor() {
-        return new RequestProcessor();
+        return new CountedRequests();
     }
 
-    private final class RequestProcessor extends Http11Processor {
+    private final class CountedRequests extends Http11Processor {
 
-        private RequestProcessor() {
+        private CountedRequests() {
             super(HttpProtocol.this, HttpProtocol.this.getAdapter());
         }
 
