@@ -178,6 +178,25 @@ def test_worker_exits_if_max_tasks_is_reached_before_all_its_queues_are_served(s
     assert finished(result).status == "SUCCESSFUL"
 
 
+def test_reload_restarts_the_worker_after_an_edit(site: Site, tmp_path: Path) -> None:
+    (edited := tmp_path / "edited_site.py").write_text("from django_site import *\n")
+    worker = site.start_worker("--reload", "--verbosity=1", "--settings=edited_site", f"--pythonpath={tmp_path}")
+    try:
+        await_line(worker.stdout, "Serving the queues default, other")
+        restarted = Thread(target=await_line, args=[worker.stdout, "Serving the queues default,"], daemon=True)
+        restarted.start()
+        # The reloader ignores an edit that precedes its first scan.
+        for _ in range(int(TIMEOUT / 5)):
+            if restarted.is_alive():
+                edited.touch()
+                restarted.join(5)
+        assert not restarted.is_alive()
+        assert finished(jobs.echo.enqueue(1)).return_value == 1
+    finally:
+        worker.terminate()  # also ends the reloader's child
+        worker.wait(TIMEOUT)
+
+
 def test_each_occurrence_runs_once_through_a_deployment_that_renames_it(site: Site, tmp_path: Path) -> None:
     def schedules(label: str) -> dict[str, object]:
         declared = {"task": "django_jobs.tick", "cron": "* * * * * *", "overlap": "allow"}
