@@ -185,12 +185,13 @@ def test_reload_restarts_the_worker_after_an_edit(site: Site, tmp_path: Path) ->
         await_line(worker.stdout, "Serving the queues default, other")
         restarted = Thread(target=await_line, args=[worker.stdout, "Serving the queues default,"], daemon=True)
         restarted.start()
-        # The reloader ignores an edit that precedes its first scan.
-        for _ in range(int(TIMEOUT / 5)):
-            if restarted.is_alive():
-                edited.touch()
-                restarted.join(5)
-        assert not restarted.is_alive()
+
+        def restarts_after_an_edit() -> bool:
+            edited.touch()
+            restarted.join(5)
+            return not restarted.is_alive()
+
+        eventually(restarts_after_an_edit)  # the reloader ignores an edit that precedes its first scan
         assert finished(jobs.echo.enqueue(1)).return_value == 1
     finally:
         worker.terminate()  # also ends the reloader's child
