@@ -1,12 +1,12 @@
 import { Claim, type Holder, LOCK, type Primitive } from "./claim.js";
 import type { Context } from "./context.js";
 import { BusyError, ConfigurationError, hasCode, isOutage, UnavailableError } from "./errors.js";
+import { CLAIM_MILLIS } from "./session.js";
 import type { Request } from "./transport.js";
 import { type Duration, members, millis, segment } from "./values.js";
 import { type Abortable, abortable, ignore, now, pause, RETRY_MILLIS, Scope } from "./waiting.js";
 
 const WAIT_MAX_MILLIS = 600_000;
-const CLAIM_MILLIS = 10_000;
 const GRACE_MILLIS = 2000;
 const REPEATED = ["session-gone", "wait-timeout", "grant-unclaimed", "ticket-unknown"];
 
@@ -65,7 +65,6 @@ function canOutwait(error: unknown, deadline: number): boolean {
 /** One request and the wait for its ticket. If the caller gives up, it is undone in the background. */
 class Attempt {
   readonly #request: Request;
-  #ticket = "";
 
   constructor(
     private readonly claim: Claim,
@@ -91,14 +90,14 @@ class Attempt {
     try {
       await this.#send(this.#request);
       while (!claim.token && claim.check()) {
-        // The feed announces the grant. Without the feed, the ticket is still read in time to claim it.
-        await pause(Math.min(CLAIM_MILLIS / 2, this.deadline - now()), claim.changed.signal, this.signal);
+        // The session announces the end of the wait.
+        await pause(this.deadline - now(), claim.changed.signal, this.signal);
         claim.changed = new AbortController();
         if (claim.check()) await this.#readTicket();
       }
     } catch (error) {
       claim.forget();
-      if ((this.#ticket || this.#request.uncertain) && claim.session.isAlive()) this.#withdraw().catch(ignore);
+      if ((claim.ticket || this.#request.uncertain) && claim.session.isAlive()) this.#withdraw().catch(ignore);
       throw error;
     }
     // An expired lease is reported to the caller, because another attempt might fare no better.
@@ -108,7 +107,7 @@ class Attempt {
   async #readTicket(): Promise<void> {
     const { claim } = this;
     try {
-      const read = () => this.#send({ method: "GET", path: this.#ticket, query: { wait: "0s" } });
+      const read = () => this.#send({ method: "GET", path: claim.ticket, query: { wait: "0s" } });
       await abortable(claim.session.queueTicketRead(read), this.signal);
     } catch (error) {
       if (this.signal.aborted || !canOutwait(error, this.deadline)) throw error;
@@ -130,7 +129,8 @@ class Attempt {
 
   #adopt(outcome: Outcome): void {
     const { primitive, path } = this.claim;
-    if (outcome.state === "WAITING") this.#ticket = `${primitive === LOCK ? "" : `${path}/`}tickets/${outcome.ticket}`;
+    if (outcome.state === "WAITING")
+      this.claim.ticket = `${primitive === LOCK ? "" : `${path}/`}tickets/${outcome.ticket}`;
     else this.claim.token = outcome[primitive.token];
   }
 
@@ -138,9 +138,9 @@ class Attempt {
   async #withdraw(): Promise<void> {
     const { claim } = this;
     try {
-      if (!this.#ticket) this.#adopt(await claim.session.deliver(this.#request));
-      if (this.#ticket) {
-        await claim.session.deliver({ method: "DELETE", path: this.#ticket, query: { session: claim.session.id } });
+      if (!claim.ticket) this.#adopt(await claim.session.deliver(this.#request));
+      if (claim.ticket) {
+        await claim.session.deliver({ method: "DELETE", path: claim.ticket, query: { session: claim.session.id } });
         return;
       }
     } catch {

@@ -1,6 +1,7 @@
 import type { CacheBreaker } from "./cache-breaker.js";
 import { storedKey } from "./cache-keys.js";
 import type { Content } from "./content.js";
+import type { FoundItem } from "./entry.js";
 import { BatchError, fromProblem, type HoldfastError, type Problem } from "./errors.js";
 import type { Request } from "./transport.js";
 import { kindOf } from "./values.js";
@@ -12,14 +13,6 @@ const VALUE_BYTES_MAX = 1024 * 1024;
 
 export const MISSES = ["entry-unknown", "entry-absent"];
 
-/** An entry as a read returns it, with its value in base64. */
-export interface FoundItem {
-  version: string;
-  value: string;
-  contentType?: string;
-  remainingMillis?: number | null;
-}
-
 /** An entry to write, with its options as the API formats them. */
 export interface Write {
   key: string;
@@ -27,9 +20,9 @@ export interface Write {
   fields: object;
 }
 
-type Row = FoundItem & Problem & { key: string; status: number };
+export type Row = FoundItem & Problem & { key: string; status: number; copyMillis?: number };
 
-/** The batch requests of one call, within the limits of the API. Arguments and results have the caller's keys. */
+/** The batch requests of one call, within the limits of the API. Reads take stored keys, and changes the caller's. */
 export class CacheBatches {
   constructor(
     private readonly breaker: CacheBreaker,
@@ -37,11 +30,10 @@ export class CacheBatches {
     private readonly signal: AbortSignal | undefined,
   ) {}
 
-  async read(keys: Iterable<string>): Promise<[string, FoundItem][]> {
-    const stored = storedKeys(keys);
+  /** Returns the entries that exist. */
+  async read(keys: string[]): Promise<Map<string, FoundItem>> {
     const found = new Map<string, Row>();
-    let pending = [...new Set(stored.values())];
-    await this.breaker.deletions.complete(this.path, pending, this.signal);
+    let pending = keys;
     while (pending.length) {
       const rows = await this.#send("get", pending);
       pending = [];
@@ -52,7 +44,12 @@ export class CacheBatches {
         else if (!MISSES.includes(String(row.code))) throw fromProblem(row);
       }
     }
-    return [...stored].filter(([, key]) => found.has(key)).map(([given, key]) => [given, found.get(key) as Row]);
+    return found;
+  }
+
+  /** Reads each key once, and requests copies under the holder's lease from the node that has granted it. */
+  readCopies(keys: string[], holder: { client: string; lease: string }, node: string | undefined): Promise<Row[]> {
+    return this.#send("get", keys, holder, node);
   }
 
   async write(writes: Write[]): Promise<void> {
@@ -101,13 +98,13 @@ export class CacheBatches {
     return new Set(rows.filter(({ status }) => status < 300).map(({ key }) => key));
   }
 
-  async #send(operation: "get" | "put" | "delete", items: unknown[]): Promise<Row[]> {
+  async #send(operation: "get" | "put" | "delete", items: unknown[], holder?: object, node?: string): Promise<Row[]> {
     const rows: Row[] = [];
     const readOnly = operation === "get";
     for (const batch of split(items)) {
-      const body = readOnly ? { keys: batch, base64: true } : { items: batch };
+      const body = readOnly ? { keys: batch, base64: true, ...holder } : { items: batch };
       const request: Request = { method: "POST", path: `${this.path}/entries/batch-${operation}`, body, readOnly };
-      const { content } = await this.breaker.send(request, this.signal);
+      const { content } = await this.breaker.send({ ...request, route: { leader: node } }, this.signal);
       rows.push(...(content.json() as { items: Row[] }).items);
     }
     return rows;
@@ -115,7 +112,7 @@ export class CacheBatches {
 }
 
 /** Maps each key to its stored form, which also validates all of them before the first request. */
-function storedKeys(keys: Iterable<string>): Map<string, string> {
+export function storedKeys(keys: Iterable<string>): Map<string, string> {
   return new Map(listOf("the keys", keys).map((key) => [key, storedKey(key)]));
 }
 

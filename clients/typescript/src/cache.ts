@@ -1,25 +1,19 @@
-import { AsyncLocalStorage } from "node:async_hooks";
-import { CacheBatches, type FoundItem, listOf, MISSES } from "./cache-batches.js";
+import { CacheBatches, listOf, MISSES, storedKeys } from "./cache-batches.js";
 import { CacheBreaker } from "./cache-breaker.js";
 import { storedKey } from "./cache-keys.js";
-import { rejectDeferred, requireFunction } from "./callbacks.js";
-import { owned } from "./connections.js";
-import { type Codec, Content } from "./content.js";
-import { type Context, Handle } from "./context.js";
-import { isOutage } from "./errors.js";
-import { FillLease } from "./fill-lease.js";
-import { FillWaiter } from "./fill-waiter.js";
+import { CacheLoad } from "./cache-load.js";
+import { requireFunction } from "./callbacks.js";
+import type { Codec, Content } from "./content.js";
+import { Handle } from "./context.js";
+import { CopyReads } from "./copy-reads.js";
+import type { Lookup } from "./copy-table.js";
+import { type Entry, entryOf, entryOfReply, type FoundItem } from "./entry.js";
 import { fence, type Guarded } from "./grants.js";
-import type { Reply, Request } from "./transport.js";
+import type { Request } from "./transport.js";
 import { type Duration, known, members, type Patch, requireOptions, textOf } from "./values.js";
-import { type Abortable, ignore, now, pause, RETRY_MILLIS } from "./waiting.js";
+import type { Abortable } from "./waiting.js";
 
 const KEYS_PER_PAGE = 500;
-/** Does not wait for another caller's loader, which would occupy the place of an ordinary request. */
-const FIRST_READ: Partial<Request> = { headers: { Prefer: "wait=0" } };
-const FILL_WAIT: Partial<Request> = { headers: { Prefer: "wait=5" }, wait: 5000, lane: "fillWait" };
-const LONG_WAIT_MILLIS = 20_000;
-const STALE_READ: Partial<Request> = { headers: { "Cache-Control": "max-stale" } };
 
 export interface CacheSettings {
   ttl?: Duration;
@@ -61,39 +55,24 @@ interface KeyPage {
 
 interface View {
   state: string;
-  entries: { key: string; version: string; value: string; contentType?: string; stale: boolean }[];
-}
-
-interface Load {
-  /** Undefined if the load has no lease, or has ended. */
-  context: Context | undefined;
-  path: string;
-}
-
-const enclosingLoads = new AsyncLocalStorage<Load[]>();
-
-export class Entry<T = unknown> extends Content<T> {
-  readonly #codec: Codec;
-
-  constructor(
-    codec: Codec,
-    data: Uint8Array,
-    contentType: string,
-    readonly version: bigint,
-    readonly stale = false,
-  ) {
-    super(data, contentType);
-    this.#codec = codec;
-  }
-
-  /** The result of the client's serializer, or else parsed JSON, a string or bytes, according to the media type. */
-  override get value(): T {
-    return this.#codec.decode(this) as T;
-  }
+  entries: (FoundItem & { key: string })[];
 }
 
 export class Cache<T = unknown> extends Handle {
   #breaker = this.context.caches;
+  #copies: CopyReads | undefined;
+
+  /**
+   * Returns a view whose `get`, `getMany` and `getOrLoad` keep copies in this process. Reads remain linearizable, because
+   * every change waits until the copies are dropped. So if this process is killed or its event loop is blocked, changes
+   * are delayed by up to 1.5 seconds. The cache must have the setting `clientCopies`.
+   */
+  withLocalCopies(): Cache<T> {
+    const cache = new Cache<T>(this.context, "caches", this.name);
+    cache.#breaker = this.#breaker;
+    cache.#copies = new CopyReads(this.context, this.#breaker, this.path, this.name);
+    return cache;
+  }
 
   /**
    * Creates the cache unless it exists, and returns whether it did. An existing cache keeps its settings, and is refused
@@ -115,7 +94,12 @@ export class Cache<T = unknown> extends Handle {
 
   async get(key: string, options: Abortable = {}): Promise<Entry<T> | undefined> {
     const { signal } = known(options, "signal");
-    return this.#entryOf(await this.#afterDeletion(key, signal, () => this.#read(this.#at(key), {}, signal)));
+    return this.#afterDeletion(key, signal, async () => {
+      const copy = this.#copies && (await this.#copies.read(storedKey(key), signal));
+      if (copy) return copy.entry as Entry<T> | undefined;
+      const reply = await this.#breaker.send({ method: "GET", path: this.#at(key), accept: MISSES }, signal);
+      return this.#recorded(key, entryOfReply(this.context.config.codec, reply));
+    });
   }
 
   /** Stores a value. Returns false if `ifAbsent` or `ifVersion` prevented that. */
@@ -149,9 +133,21 @@ export class Cache<T = unknown> extends Handle {
 
   /** Returns the entries that exist, in the order of the keys. They are not a consistent snapshot. */
   async getMany(keys: Iterable<string>, options: Abortable = {}): Promise<Map<string, Entry<T>>> {
+    const { signal } = known(options, "signal");
+    const stored = storedKeys(keys);
+    const distinct = [...new Set(stored.values())];
+    await this.#breaker.deletions.complete(this.path, distinct, signal);
+    const found = (await this.#copies?.readAll(distinct, signal)) ?? new Map<string, Lookup>();
+    const others = distinct.filter((key) => !found.has(key));
+    const items = await this.#batches({ signal }).read(others);
+    for (const key of others) {
+      const item = items.get(key);
+      found.set(key, { entry: this.#recorded(key, item && entryOf(this.context.config.codec, item)) });
+    }
     const entries = new Map<string, Entry<T>>();
-    for (const [key, item] of await this.#batches(options).read(keys)) {
-      entries.set(key, entryOf(this.context.config.codec, { ...item, stale: (item.remainingMillis ?? 1) <= 0 }));
+    for (const [given, key] of stored) {
+      const entry = found.get(key)?.entry;
+      if (entry) entries.set(given, entry as Entry<T>);
     }
     return entries;
   }
@@ -245,23 +241,8 @@ export class Cache<T = unknown> extends Handle {
     const { ttl, tags, signal } = known(options, "ttl", "tags", "signal");
     requireFunction("the loader", load);
     const write = this.#write(key, ttl, tags);
-    const { codec } = this.context.config;
-    const waiter = new FillWaiter();
-    const awaitEntry = () => this.#awaitEntry(write.path, waiter, signal);
-    // A nested call would wait for its own lease.
-    const reply = this.#holdsLease(enclosingLoads.getStore()?.at(-1), write.path)
-      ? undefined
-      : await this.#afterDeletion(key, signal, awaitEntry).catch((error) => this.#bypassInOutage(error));
-    if (!reply && waiter.shared) {
-      const { body } = waiter.shared;
-      return (body && codec.decode(codec.encode(body))) as V; // a copy, because bytes are mutable
-    }
-    if (!reply) {
-      const value = await runLoader({ context: undefined, path: write.path }, load);
-      return (value === undefined ? value : codec.decode(codec.encode(value))) as V;
-    }
-    const lease = reply.header("Fill-Lease");
-    return (lease ? await this.#load(write, lease, waiter, load, signal) : this.#entryOf(reply)?.value) as V;
+    const call = new CacheLoad(this.context, this.#breaker, this.#copies, this.path, storedKey(key), write, signal);
+    return call.run(load) as Promise<V>;
   }
 
   /** @internal Returns a handle for an adapter, whose requests have this limit if the client has no `cacheTimeout`. */
@@ -271,6 +252,11 @@ export class Cache<T = unknown> extends Handle {
     const cache = new Cache<T>(this.context, "caches", this.name);
     cache.#breaker = new CacheBreaker(transport, { ...config, cacheTimeout });
     return cache;
+  }
+
+  /** @internal Drops the copies of all caches, so that no change waits for this client. */
+  releaseCopies(): Promise<void> {
+    return this.context.copyLease.release();
   }
 
   /** @internal Passes the warning of an adapter to the client's listener. */
@@ -293,56 +279,13 @@ export class Cache<T = unknown> extends Handle {
     return deletions.affects(this.path) ? deletions.complete(this.path, [storedKey(key)], signal).then(call) : call();
   }
 
+  #recorded(key: string, entry: Entry<T> | undefined): Entry<T> | undefined {
+    this.#copies?.record(storedKey(key), entry);
+    return entry;
+  }
+
   #batches(options: Abortable): CacheBatches {
     return new CacheBatches(this.#breaker, this.path, known(options, "signal").signal);
-  }
-
-  #holdsLease(load: Load | undefined, path: string): boolean {
-    return load?.context === this.context && load.path === path;
-  }
-
-  /** Like `#lookUp`, but waits. Returns undefined if a load was shared with the waiter, or the cache must be bypassed. */
-  async #awaitEntry(path: string, waiter: FillWaiter, signal?: AbortSignal): Promise<Reply | undefined> {
-    do {
-      const reply = await this.#lookUp(path, FIRST_READ, signal);
-      if (reply || waiter.shared) return reply;
-      // An outer loader may be waiting for this call, or may only have started it in the background.
-      if (enclosingLoads.getStore()?.some((load) => this.#holdsLease(load, path))) {
-        return this.#lookUp(path, FILL_WAIT, signal);
-      }
-      const poller = this.context.fillPollers.get(path);
-      if (!poller) return this.#poll(path, waiter, signal);
-      await waiter.follow(poller, signal);
-    } while (!waiter.shared);
-    return undefined;
-  }
-
-  async #poll(path: string, waiter: FillWaiter, signal?: AbortSignal): Promise<Reply> {
-    const { fillPollers, config } = this.context;
-    fillPollers.set(path, waiter);
-    try {
-      for (let warnAt = now() + LONG_WAIT_MILLIS; ; await pause(RETRY_MILLIS, signal)) {
-        const reply = await this.#lookUp(path, FILL_WAIT, signal);
-        if (reply) return reply;
-        if (now() >= warnAt) {
-          warnAt = Infinity;
-          config.warn(`still waiting for another load of ${path}; check that its loader is not blocked`);
-        }
-      }
-    } finally {
-      fillPollers.delete(path);
-      waiter.wakeFollowers();
-    }
-  }
-
-  /** Returns an entry, its recorded absence, or the lease to load it; undefined if another caller has the lease. */
-  async #lookUp(path: string, mode: Partial<Request>, signal?: AbortSignal): Promise<Reply | undefined> {
-    const reply = await this.#read(path, mode, signal);
-    return reply.header("Fill-Lease") || reply.code !== "entry-unknown" ? reply : undefined;
-  }
-
-  #bypassInOutage(error: unknown): undefined {
-    if (this.context.config.cacheTimeout === undefined || !isOutage(error)) throw error;
   }
 
   /** Yields the entries with a prefix now and after changes, until the client is closed. */
@@ -354,45 +297,6 @@ export class Cache<T = unknown> extends Handle {
       query: { prefix: textOf("the prefix", prefix), base64: true },
     };
     return this.context.watch(request, async (view: View) => [view.state, entriesOf<T>(view, codec)], options);
-  }
-
-  /** Returns the loaded value even if it is outdated or cannot be stored. */
-  async #load(
-    write: Request,
-    header: string,
-    waiter: FillWaiter,
-    load: () => unknown,
-    signal?: AbortSignal,
-  ): Promise<unknown> {
-    const { codec, warn } = this.context.config;
-    const lease = new FillLease(this.context, write, header, signal);
-    let value: unknown;
-    let body: Content | undefined;
-    try {
-      value = await runLoader({ context: this.context, path: write.path }, load);
-      body = value === undefined ? undefined : codec.encode(value);
-    } catch (error) {
-      await lease.release();
-      if (value !== undefined) throw error; // a stale value must not hide that the new one cannot be encoded
-      const stale = await this.#read(write.path, STALE_READ, signal).then((reply) => this.#entryOf(reply), ignore);
-      if (!stale) throw error;
-      warn(`the loader of ${write.path} has failed, so the stored value is returned`, error);
-      return stale.value;
-    }
-    await lease.fill(body);
-    waiter.share(body && codec.encode(body)); // a copy, because this caller may change its bytes
-    return body && codec.decode(body);
-  }
-
-  #read(path: string, mode: Partial<Request>, signal?: AbortSignal): Promise<Reply> {
-    return this.#breaker.send({ method: "GET", path, accept: MISSES, ...mode }, signal);
-  }
-
-  #entryOf({ code, header, content }: Reply): Entry<T> | undefined {
-    if (code) return undefined;
-    const version = BigInt(String(header("ETag")).replace(/W\/|"/g, ""));
-    const stale = header("Cache-Status")?.includes("detail=stale");
-    return new Entry(this.context.config.codec, content.data, content.contentType, version, stale);
   }
 
   #at(key: string): string {
@@ -420,25 +324,10 @@ export class Cache<T = unknown> extends Handle {
   }
 }
 
-/** Marks the asynchronous context of the loader. Work that the loader starts inherits it, and can outlive the load. */
-async function runLoader(load: Load, loader: () => unknown): Promise<unknown> {
-  try {
-    const value = await enclosingLoads.run([...(enclosingLoads.getStore() ?? []), load], loader);
-    rejectDeferred("the loader", value);
-    return value;
-  } finally {
-    load.context = undefined;
-  }
-}
-
 function requireTags(tags: readonly string[] = []): readonly string[] {
   if (!Array.isArray(tags) || tags.some((tag) => /\p{Cc}/u.test(textOf("a tag", tag))))
     throw new TypeError("tags must be an array of printable strings");
   return tags;
-}
-
-function entryOf<T>(codec: Codec, { value, contentType, version, stale }: FoundItem & { stale: boolean }): Entry<T> {
-  return new Entry(codec, owned(Buffer.from(value, "base64")), contentType ?? "", BigInt(version), stale);
 }
 
 function entriesOf<T>(view: View, codec: Codec): Map<string, Entry<T>> {

@@ -43,6 +43,8 @@ export class Claim {
   readonly work = new AbortController();
   /** Aborted when the ticket should be read. */
   changed = new AbortController();
+  /** The path of the ticket, if the request had to wait. */
+  ticket = "";
   token = "";
   leaseEnd = Infinity;
   released = false;

@@ -25,6 +25,8 @@ export interface ClientOptions {
   cacheTimeout?: Duration | undefined;
   /** How many ordinary requests are in progress at once. Further calls wait for their turn. The default is 32. */
   requestsMax?: number;
+  /** The memory for the local copies of all caches. The default is 64 MiB. */
+  localCopyBytes?: number;
   /** Replaces JSON as the format of message bodies and cache values. */
   serializer?: Serializer | undefined;
   /**
@@ -41,7 +43,16 @@ export type Config = ReturnType<typeof configure>;
 export function configure(options: ClientOptions) {
   requireOptions(options, 'options, such as { url: "http://127.0.0.1:8081" }');
   const { url = process.env.HOLDFAST_URL, key, keyFile, fetch, onWarning, serializer, ...rest } = options;
-  known(rest, "sessionName", "sessionTtl", "lockDelay", "requestTimeout", "cacheTimeout", "requestsMax");
+  known(
+    rest,
+    "sessionName",
+    "sessionTtl",
+    "lockDelay",
+    "requestTimeout",
+    "cacheTimeout",
+    "requestsMax",
+    "localCopyBytes",
+  );
   const { sessionName = "node", sessionTtl = "15s", lockDelay = 0, requestTimeout = "15s", requestsMax = 32 } = rest;
   if (!url?.length) throw new TypeError("pass url, such as http://127.0.0.1:8081, or set HOLDFAST_URL");
   if (key !== undefined && keyFile !== undefined) throw new TypeError("pass either key or keyFile, not both");
@@ -66,6 +77,7 @@ export function configure(options: ClientOptions) {
     cacheTimeout,
     fetch,
     requestsMax: positiveInteger("requestsMax", requestsMax),
+    localCopyBytes: positiveInteger("localCopyBytes", rest.localCopyBytes ?? 64 * 1024 * 1024),
     codec: new Codec(serializer),
     warn,
   };

@@ -19,6 +19,8 @@ export interface HttpRequest {
   headers: Record<string, string>;
   body: Uint8Array | null;
   signal: AbortSignal;
+  /** Whether the process may exit during the exchange. */
+  background: boolean;
 }
 
 export interface HttpResponse {
@@ -63,7 +65,7 @@ function usesEnvironmentProxy(): boolean {
 function throughFetch(url: string, fetch: NonNullable<Config["fetch"]>): Connections {
   return {
     url,
-    async exchange(target, request, progress) {
+    async exchange(target, { background: _, ...request }, progress) {
       progress.sent = true;
       const init = { ...request, headers: new Headers(request.headers), redirect: "manual" } as const;
       const response = await fetch(url + target, init);
@@ -104,12 +106,12 @@ class OwnConnections implements Connections {
   };
 
   async exchange(target: string, request: HttpRequest, progress: Progress, heartbeat: boolean): Promise<HttpResponse> {
-    const { method, headers, body, signal } = request;
+    const { method, headers, body, signal, background } = request;
     const agent = heartbeat ? this.#heartbeats : this.#calls;
     const outgoing = (isSecure(this.url) ? https : http).request(this.url + target, { method, headers, agent });
     outgoing.setHeader("Accept-Encoding", "identity");
     if (this.#closed) outgoing.setHeader("Connection", "close");
-    outgoing.on("socket", (socket) => track(socket, progress));
+    outgoing.on("socket", (socket) => track(background ? socket.unref() : socket, progress));
     const chunks: Buffer[] = [];
     const { promise, resolve, reject } = Promise.withResolvers<http.IncomingMessage>();
     outgoing.on("error", reject).on("response", (incoming) => {
@@ -182,7 +184,7 @@ function decompress(data: Buffer, encoding = ""): Buffer {
 }
 
 /** The result has its own `buffer`, which applications may view as another typed array. */
-export function owned(data: Buffer): Buffer {
+export function owned(data: Uint8Array): Buffer {
   return Buffer.from(new Uint8Array(data).buffer);
 }
 

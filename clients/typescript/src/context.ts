@@ -4,9 +4,11 @@ import { CacheBreaker } from "./cache-breaker.js";
 import { Callbacks } from "./callbacks.js";
 import { CloseDeadline } from "./close-deadline.js";
 import type { Config } from "./config.js";
+import { CopyLease } from "./copy-lease.js";
 import { ClosedError, HoldfastError, isOutage, OutcomeUnknownError } from "./errors.js";
 import type { FillWaiter } from "./fill-waiter.js";
 import { type OpenedSession, Session } from "./session.js";
+import { SharedReads } from "./shared-reads.js";
 import { type Request, Transport } from "./transport.js";
 import { type Duration, known, members, segment, timeLimit } from "./values.js";
 import { type Abortable, abortable, now, pause, RETRY_MILLIS, Sequencer } from "./waiting.js";
@@ -29,6 +31,8 @@ const abandonedSessions = new FinalizationRegistry<[Session, Config]>(async ([se
 export class Context {
   readonly transport: Transport;
   readonly caches: CacheBreaker;
+  readonly copyLease: CopyLease;
+  readonly firstReads = new SharedReads();
   /** The callers that are polling for a missing cache entry, by its path. */
   readonly fillPollers = new Map<string, FillWaiter>();
   readonly activities = new Set<Activity>();
@@ -44,6 +48,7 @@ export class Context {
   constructor(readonly config: Config) {
     this.transport = new Transport(config);
     this.caches = new CacheBreaker(this.transport, config);
+    this.copyLease = new CopyLease(this.transport, config, this.consumerName);
   }
 
   async session(signal?: AbortSignal): Promise<Session> {
@@ -162,6 +167,7 @@ export class Context {
 
   async #disconnect(): Promise<void> {
     this.granting.abort(new ClosedError());
+    const copiesReleased = this.copyLease.close();
     const session = this.#session;
     if (session) {
       const granted = () => [...session.claims.values()].filter((claim) => claim.token);
@@ -174,6 +180,7 @@ export class Context {
         await session.delete(FAREWELL_MILLIS);
       }
     }
+    await copiesReleased;
     this.transport.close();
   }
 }

@@ -2,7 +2,7 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 
 export type { WaitOptions } from "./acquisition.js";
-export type { BatchEntry, Cache, CacheSettings, DeleteOptions, Entry, EntryOptions, SetOptions } from "./cache.js";
+export type { BatchEntry, Cache, CacheSettings, DeleteOptions, EntryOptions, SetOptions } from "./cache.js";
 export { Holdfast, type LockOptions, type QueueQuery, type TopicQuery } from "./client.js";
 export type { ClientOptions } from "./config.js";
 export { Content, type Serializer } from "./content.js";
@@ -18,6 +18,7 @@ export type {
 } from "./coordination.js";
 export type { Handler, Message } from "./delivery.js";
 export type { SendOptions } from "./destination.js";
+export type { Entry } from "./entry.js";
 export {
   BatchError,
   BusyError,

@@ -1,11 +1,12 @@
-import type { Cache, CacheSettings, Entry } from "./cache.js";
+import type { Cache, CacheSettings } from "./cache.js";
 import { Holdfast } from "./client.js";
 import type { ClientOptions } from "./config.js";
+import type { Entry } from "./entry.js";
 import { BatchError, HoldfastError, hasCode, isOutage } from "./errors.js";
 import { KeyOrder } from "./key-order.js";
 import { KeyvLayout } from "./keyv-layout.js";
 import { OvertakingDeletions } from "./overtaking-deletions.js";
-import { known, members } from "./values.js";
+import { kindOf, known, members } from "./values.js";
 import { ignore, now } from "./waiting.js";
 
 const DEFAULT_NAMESPACE = "keyv";
@@ -25,14 +26,14 @@ export interface KeyvHoldfastOptions {
    * With `eviction: "none"`, a failed write keeps the previous value, unless the new one is too large.
    */
   settings?: CacheSettings;
+  /**
+   * Whether repeated reads are served from copies in this process, which are never stale. A cache that the store creates
+   * then gets the setting `clientCopies`; an existing one must have it.
+   */
+  localCopies?: boolean;
 }
 
-/**
- * A Keyv store on one cache. Each `Keyv` needs its own store, because it sets the store's `namespace`.
- *
- * It has no `disconnect`, because NestJS uses a store again after calling that. Idle connections close by themselves,
- * and do not keep the process alive.
- */
+/** A Keyv store on one cache. Each `Keyv` needs its own store, because it sets the store's `namespace`. */
 export class KeyvHoldfast {
   /** Keyv 5 requires these. */
   readonly opts = { dialect: "holdfast", url: "" };
@@ -41,6 +42,8 @@ export class KeyvHoldfast {
   readonly #warnedAt = new Map<Operation, number>();
   readonly #order = new KeyOrder();
   readonly #overtaking = new OvertakingDeletions();
+  /** The cache, with local copies if they are wanted. */
+  #reader: Cache<string>;
   #namespace: string | undefined;
   #layout = new KeyvLayout(DEFAULT_NAMESPACE);
   #creation: Promise<unknown> | undefined;
@@ -49,10 +52,27 @@ export class KeyvHoldfast {
 
   /** @param holdfast a client, or the options of a client that the store creates */
   constructor(holdfast: Holdfast | ClientOptions, cacheName: string, options: KeyvHoldfastOptions = {}) {
-    this.#settings = known(options, "settings").settings ?? {};
-    members(this.#settings); // rejects a malformed duration at startup
+    const { settings, localCopies = false } = known(options, "settings", "localCopies");
+    members(settings ?? {}); // rejects a malformed duration at startup
+    if (typeof localCopies !== "boolean")
+      throw new TypeError(`localCopies must be a boolean, not ${kindOf(localCopies)}`);
+    if (localCopies && settings?.clientCopies === false) {
+      throw new TypeError("localCopies requires the setting clientCopies; remove one of them");
+    }
+    this.#settings = { ...settings, ...(localCopies && { clientCopies: true }) };
     const client = holdfast instanceof Holdfast ? holdfast : new Holdfast(holdfast);
     this.#cache = client.cache<string>(cacheName).withDefaultTimeout(DEFAULT_TIMEOUT_MILLIS);
+    this.#reader = localCopies ? this.#cache.withLocalCopies() : this.#cache;
+  }
+
+  /**
+   * Stops keeping copies, so that no write waits for this process after its exit. The store remains usable, because
+   * NestJS uses it again. Idle connections close by themselves, and do not keep the process alive.
+   */
+  async disconnect(): Promise<void> {
+    if (this.#reader === this.#cache) return;
+    this.#reader = this.#cache;
+    await this.#cache.releaseCopies();
   }
 
   get namespace(): string | undefined {
@@ -82,7 +102,7 @@ export class KeyvHoldfast {
     return this.#report("read", async (layout) => {
       const entryKey = layout.keyOf(key);
       await this.#order.after([entryKey]);
-      const entry = await this.#creating(() => this.#cache.get(entryKey));
+      const entry = await this.#creating(() => this.#reader.get(entryKey));
       return freshPair(layout, entryKey, entry)?.[1] as Value | undefined;
     });
   }
@@ -91,7 +111,7 @@ export class KeyvHoldfast {
     return this.#report("read", async (layout) => {
       const entryKeys = keys.map((key) => layout.keyOf(key));
       await this.#order.after(entryKeys);
-      const entries = await this.#creating(() => this.#cache.getMany(entryKeys));
+      const entries = await this.#creating(() => this.#reader.getMany(entryKeys));
       return entryKeys.map((key) => freshPair(layout, key, entries.get(key))?.[1] as Value | undefined);
     });
   }

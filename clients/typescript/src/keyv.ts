@@ -29,8 +29,8 @@ export function createKeyv<Value = any>(
 ): Keyv<Value> {
   // Other packages, such as ESLint, install Keyv 4.
   if (!Keyv.prototype.setMany) throw new TypeError("the installed Keyv is too old; run npm install keyv@5");
-  const { settings, ...keyvOptions } = requireOptions(options);
-  const store = new KeyvHoldfast(holdfast, cacheName, { settings });
+  const { settings, localCopies, ...keyvOptions } = requireOptions(options);
+  const store = new KeyvHoldfast(holdfast, cacheName, { settings, localCopies });
   // The store adds the namespace to each key.
   const keyv = new Keyv<Value>({ useKeyPrefix: false, ...keyvOptions, store });
   // Keyv 5 passes a deletion to the store at once, so one that the store has seen precedes this write.

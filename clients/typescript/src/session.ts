@@ -4,6 +4,8 @@ import type { Request, Transport } from "./transport.js";
 import { renewal } from "./turns.js";
 import { ignore, now, pause, RETRY_MILLIS, Sequencer } from "./waiting.js";
 
+/** The time to claim a grant, which must outlast a leader election. */
+export const CLAIM_MILLIS = 10_000;
 const FEED_MILLIS = 5000;
 const LISTED_HOLDERS_MAX = 100;
 const TICKET_READS_MAX = 4;
@@ -20,6 +22,7 @@ export interface OpenedSession {
 interface RegisteredClaim {
   readonly name: string;
   readonly owner: string;
+  readonly ticket: string;
   readonly token: string;
   readonly released: boolean;
   readonly changed: AbortController;
@@ -30,6 +33,11 @@ interface RegisteredClaim {
 interface EventPage {
   events: { type: string; owner?: string; candidate?: string; cause?: string }[];
   last: string;
+}
+
+/** What a session owns. The lists are truncated, and `counts` has their full lengths. */
+interface SessionState extends Record<"holds" | "permits" | "leads", { owner?: string; candidate?: string }[]> {
+  counts: Record<"waits" | "permitWaits" | "candidacies", number>;
 }
 
 /** Usable for four fifths of the TTL after the last confirmed keepalive was sent, and never again afterwards. */
@@ -51,6 +59,7 @@ export class Session {
     this.#confirmed = sent;
     void this.#keepAlive(warn);
     void this.#followFeed();
+    void this.#checkWaits();
   }
 
   /** Reads the clock, because the process may have been paused. */
@@ -144,6 +153,27 @@ export class Session {
         await pause(error instanceof NotAllowedError ? FEED_MILLIS : RETRY_MILLIS, this.ended);
       }
     }
+  }
+
+  /** Finds grants in time to claim them even if the feed is silent, with one request for any number of waiters. */
+  async #checkWaits(): Promise<void> {
+    while (this.isAlive()) {
+      await pause(CLAIM_MILLIS / 2, this.ended);
+      const waiters = [...this.claims.values()].filter((claim) => claim.ticket && !claim.token);
+      if (!waiters.length) continue;
+      const ended = await this.#endedWaits(waiters).catch(() => waiters);
+      for (const claim of ended) claim.changed.abort();
+    }
+  }
+
+  /** Returns the waiters that have a grant, or all of them if another wait has ended unnoticed. */
+  async #endedWaits(waiters: RegisteredClaim[]): Promise<RegisteredClaim[]> {
+    const request: Request = { method: "GET", path: `sessions/${this.id}`, lane: "unlimited" };
+    const { holds, permits, leads, counts } = await this.deliver<SessionState>(request);
+    const owners = new Set([...holds, ...permits, ...leads].map((grant) => grant.owner ?? grant.candidate));
+    const others = waiters.filter(({ owner, token }) => !token && !owners.has(owner) && this.claims.has(owner));
+    const areWaiting = others.length <= counts.waits + counts.permitWaits + counts.candidacies;
+    return areWaiting ? waiters.filter(({ owner }) => owners.has(owner)) : waiters;
   }
 
   async #readClaims(): Promise<void> {

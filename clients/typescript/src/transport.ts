@@ -24,7 +24,7 @@ const AVOID_MILLIS = 60_000;
 /** How many attempts of a heartbeat can be unanswered at once. */
 const HEARTBEAT_ATTEMPTS_MAX = 15;
 
-/** Remembers the node that serves a queue without a further hop. */
+/** Remembers the node that serves a queue, or a lease for copies, without a further hop. */
 export interface Route {
   leader?: string;
 }
@@ -55,6 +55,8 @@ export interface Request {
   lane?: Lane;
   /** Whether a closed client still sends it, for a handler that is still running. */
   afterClose?: boolean;
+  /** Whether the process may exit while an attempt waits for its response. */
+  background?: boolean;
   /** For a keepalive or an extension, the time without a response after which a further attempt starts. */
   heartbeat?: number;
   key?: string | undefined;
@@ -167,6 +169,7 @@ export class Transport {
     for (const node of this.#order(request.route)) {
       // A frozen node accepts connections, so an attempt must leave time for the others.
       const scope = new ResponseScope(Math.min(timeout / 3, deadline - now()) + (request.wait ?? 0), signal, closed);
+      if (request.background) scope.unref();
       const progress: Progress = {};
       const outcome = await this.#attempt(node, request, progress, scope.signal).finally(() => scope.dispose());
       if (!("detail" in outcome)) return outcome;
@@ -238,7 +241,7 @@ export class Transport {
     const exchange = () => {
       signal.throwIfAborted();
       if (key) headers.Authorization = `Bearer ${key}`;
-      const outgoing = { method: request.method, headers, body, signal };
+      const outgoing = { method: request.method, headers, body, signal, background: !!request.background };
       return node.connections.exchange(`/api/v1/${targetOf(request)}`, outgoing, progress, !!request.heartbeat);
     };
     let reply: Reply;

@@ -53,6 +53,11 @@ export class Scope extends AbortController {
     this.#timer = setTimeout(expire, Math.max(1, Math.min(end - now(), TIMER_MAX)));
   }
 
+  /** Lets the process exit before the time has passed. */
+  unref(): void {
+    this.#timer?.unref();
+  }
+
   protected expire(): void {
     this.abort(new DOMException("timed out", "TimeoutError"));
   }

@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Holdfast, UnavailableError } from "holdfast-client";
-import { Reply, StubNode } from "./stub-node.js";
+import { Reply, StubNode, until } from "./stub-node.js";
 
 const problem = (status: number, code: string, headers = {}) => new Reply(JSON.stringify({ code }), headers, status);
 const LEASE = problem(404, "entry-unknown", { "Fill-Lease": "1.1.1; ttl=10" });
@@ -84,3 +84,46 @@ for (const keys of ["aa", "aaa", "aba"]) {
     assert.equal(await get(keys), "innermost");
   });
 }
+
+test("1,000 callers of one key share their reads, and one of them loads it", async () => {
+  await using node = await StubNode.start();
+  const filled = Promise.withResolvers<string>();
+  node.respond = ({ line, headers }) => {
+    if (line.startsWith("PUT")) return filled.resolve("loaded");
+    if (node.requests.length === 1) return LEASE;
+    return headers.prefer === "wait=0" && !node.seen(/^PUT/).length ? problem(404, "entry-unknown") : filled.promise;
+  };
+  let loads = 0;
+  const load = () => until(() => node.requests.length > 1).then(() => ++loads && "loaded");
+  const values = await Promise.all(Array.from({ length: 1000 }, () => node.client.cache("c").getOrLoad("k", load)));
+  assert.deepEqual([new Set(values), loads], [new Set(["loaded"]), 1]);
+  assert.deepEqual(
+    node.seen(/^GET/).map(({ headers }) => headers.prefer),
+    ["wait=0", "wait=5", "wait=0"],
+  );
+});
+
+test("a caller neither joins a read that has been sent, nor depends on its response", async () => {
+  await using node = await StubNode.start();
+  const first = Promise.withResolvers<string>();
+  node.respond = () => (node.requests.length === 1 ? first.promise : "new");
+  const get = () => node.client.cache("c").getOrLoad("k", () => "loaded");
+  const early = get();
+  await until(() => node.requests.length);
+  assert.deepEqual(await Promise.all([get(), get()]), ["new", "new"]);
+  first.resolve("old");
+  assert.deepEqual([await early, node.requests.length], ["old", 2]);
+});
+
+test("callers that share a read get their own bytes, and the abort of one leaves the lease to another", async () => {
+  await using node = await StubNode.start();
+  const cache = node.client.cache<Uint8Array>("c");
+  const get = (signal?: AbortSignal) => cache.getOrLoad("k", () => Uint8Array.of(2), { signal });
+  node.respond = () => new Reply(Uint8Array.of(1), { "Content-Type": "application/octet-stream" });
+  const [, other] = await Promise.all([get().then((bytes) => bytes.fill(0)), get()]);
+  assert.deepEqual([...other], [1]);
+  const controller = new AbortController();
+  node.respond = ({ line }) => (line.startsWith("GET") ? (controller.abort() ?? LEASE) : undefined);
+  const [, loaded] = await Promise.all([assert.rejects(get(controller.signal), { name: "AbortError" }), get()]);
+  assert.deepEqual([[...loaded], node.seen(/^GET/).length], [[2], 2]);
+});
