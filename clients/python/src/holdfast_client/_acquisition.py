@@ -2,6 +2,7 @@
 
 import asyncio
 import math
+from collections.abc import Collection
 from contextlib import suppress
 from time import monotonic
 
@@ -58,14 +59,13 @@ class _Attempt:
         claim = self._claim
         try:
             await self._send(self._request)
-            while not claim.token and claim.check():
-                # The feed announces the grant. Without the feed, the ticket is still read in time to claim it.
-                await wait_for(claim.changed, min(_CLAIM_SECONDS / 2, self._deadline - monotonic()))
-                claim.changed.clear()
-                if self._process.refuses_grants:
-                    raise closed_error()
-                if claim.check():
-                    await self._read_ticket()
+            with self._session.waiting(claim) as waiters:
+                while not claim.token and claim.check():
+                    await self._await_change(waiters)
+                    if self._process.refuses_grants:
+                        raise closed_error()
+                    if claim.check():
+                        await self._read_ticket()
         except BaseException as error:
             claim.forget()
             rejected = isinstance(error, HoldfastError) and not self._ticket and not self._request.uncertain
@@ -74,6 +74,19 @@ class _Attempt:
             raise
         # An expired lease is reported to the caller, because another attempt might fare no better.
         return bool(claim.token) and (claim.check() or monotonic() >= claim.lease_end)
+
+    async def _await_change(self, waiters: Collection[Claim]) -> None:
+        """Returns when the ticket must be read. Normally, the feed announces that.
+
+        The oldest waiter does not rely on it. If the feed stalls, all tickets are read in time to claim their grants.
+        """
+        claim, due = self._claim, monotonic() + _CLAIM_SECONDS / 2
+        while not claim.changed.is_set():
+            until = due if next(iter(waiters)) is claim else max(due, self._session.feed_deadline)
+            if (remaining := min(until, self._deadline) - monotonic()) <= 0:
+                break
+            await wait_for(claim.changed, remaining)
+        claim.changed.clear()
 
     async def _read_ticket(self) -> None:
         try:

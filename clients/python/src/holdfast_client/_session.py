@@ -4,6 +4,8 @@ import asyncio
 import math
 import os
 import uuid
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from time import monotonic
 
@@ -16,6 +18,7 @@ from ._values import Json, segment
 
 RETRY_SECONDS = 0.25
 _FEED_SECONDS = 5
+_FEED_GRACE_SECONDS = 1
 _LISTED_HOLDERS_MAX = 100
 _EVENTS = (
     "lock.lost,lock.granted,lock.wait-ended,semaphore.lost,semaphore.granted,semaphore.wait-ended,"
@@ -32,6 +35,9 @@ class Session:
         self.claims: dict[str, Claim] = {}
         self.ended = asyncio.Event()
         self.ticket_reads = asyncio.Semaphore(4)  # many waiters must not crowd out a release
+        self.feed_deadline = -math.inf
+        """When the feed counts as stalled, unless it responds again."""
+        self._waiters: dict[str, dict[Claim, None]] = {}
         self._pid = os.getpid()
         self._ttl: float = opened["ttlMillis"] / 1000
         self._confirmed = sent
@@ -60,6 +66,18 @@ class Session:
             claim.lose(reason)
         for task in self._tasks:
             task.cancel()
+
+    @contextmanager
+    def waiting(self, claim: "Claim") -> Iterator[Collection["Claim"]]:
+        """Encloses a wait, and yields all claims that wait for the same grant, oldest first."""
+        waiters = self._waiters.setdefault(claim.path, {})
+        waiters[claim] = None
+        try:
+            yield waiters
+        finally:
+            del waiters[claim]
+            if not waiters:
+                del self._waiters[claim.path]
 
     async def send(self, request: Request) -> Json:
         try:
@@ -125,7 +143,7 @@ class Session:
                             claim.lose(f"the server revoked it ({event.get('cause')})")
                 if since == "oldest":  # only now, so that no second gap can follow unnoticed
                     await self._read_claims()
-                since = page["last"]
+                since, self.feed_deadline = page["last"], monotonic() + _FEED_SECONDS + _FEED_GRACE_SECONDS
             except HoldfastError as error:
                 log.debug("cannot read the session's events: %s", error)
                 if error.code == "events-compacted":
