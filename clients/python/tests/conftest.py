@@ -11,6 +11,8 @@ from stub_node import StubNode
 from support import LONG_TIMEOUTS, Launcher
 
 from holdfast_client import Holdfast, Queue
+from holdfast_client._connections import Endpoint
+from holdfast_client._http import DraftRequest
 
 pytest_plugins = ["holdfast_client.pytest_plugin"]
 
@@ -37,6 +39,20 @@ def stub() -> Iterator[StubNode]:
 
 
 @pytest.fixture
+def requests(monkeypatch: pytest.MonkeyPatch) -> list[str]:
+    """The method and target of each request that this process sends, such as `GET caches/c/entries/k`."""
+    lines: list[str] = []
+    draft = Endpoint.request
+
+    def record(endpoint: Endpoint, method: str, target: str, headers: dict[str, str], body: bytes) -> DraftRequest:
+        lines.append(f"{method} {target.removeprefix('/api/v1/')}")
+        return draft(endpoint, method, target, headers, body)
+
+    monkeypatch.setattr(Endpoint, "request", record)
+    return lines
+
+
+@pytest.fixture
 def name() -> str:
     return uuid4().hex
 
@@ -54,10 +70,10 @@ def launch(url: str, name: str) -> Iterator[Launcher]:
     environment = os.environ | {"HOLDFAST_URL": url, "PYTHONPATH": str(TESTS.parent / "src")}
     with ExitStack() as stack:
 
-        def start(script: str, *arguments: str) -> subprocess.Popen[str]:
+        def start(script: str, *arguments: str, **variables: str) -> subprocess.Popen[str]:
             command = [sys.executable, "-u", str(TESTS / "programs" / script), name, *arguments]
             process = subprocess.Popen(
-                command, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
+                command, env=environment | variables, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
             )
             stack.enter_context(process)
             stack.callback(process.kill)

@@ -53,6 +53,27 @@ def test_value_keeps_its_type(backend: Any, value: object) -> None:
         assert (type(found), found) == (type(value), value)
 
 
+def test_local_copies_serve_hits_and_follow_other_writers(url: str, name: str, requests: list[str]) -> None:
+    options = {"cache": name, "cache_timeout": TIMEOUT}
+    with override_settings(
+        CACHES={"default": alias(url, local_copies=True, **options), "plain": alias(url, **options)}
+    ):
+
+        def reads_locally(expected: object) -> bool:
+            requests.clear()
+            cache.get("k").append("changed by a caller")
+            values = [cache.get("k"), asyncio.run(cache.aget("k")), cache.get_or_set("k", pytest.fail)]
+            assert [*values, cache.get_many(["k"])["k"]] == [expected] * 4
+            return not any("/entries" in line for line in requests)
+
+        cache.set("k", ["old"])
+        eventually(lambda: reads_locally(["old"]))
+        caches["plain"].set("k", ["new"])
+        eventually(lambda: reads_locally(["new"]))
+        cache.clear()
+        assert (cache.get("k", "missing"), asyncio.run(cache.aget("k", "missing"))) == ("missing", "missing")
+
+
 def test_keys_that_the_server_refuses_have_distinct_entries(backend: Any) -> None:
     keys = ["", ".", "..", "a\0", "\ud800", "\ud801", "?", "x" * 513, digest(b"x" * 513), "a/b%2F;c\\"]
     assert backend.set_many({key: number for number, key in enumerate(keys)}) == []
@@ -290,13 +311,15 @@ def test_default_timeout_outlasts_the_replacement_of_a_frozen_leader(stub: StubN
 @pytest.mark.parametrize(
     ("options", "remedy"),
     [
-        ({"MAX_ENTRIES": 5}, "cannot have 'MAX_ENTRIES'; remove it, or use one of cache, settings, key"),
+        ({"MAX_ENTRIES": 5}, "cannot have 'MAX_ENTRIES'; remove it, or use one of cache, settings, local_copies"),
         ({"cache": 1}, "'cache' must be a string"),
         ({"settings": "none"}, "'settings' must be a dict"),
         ({"settings": {"stale_if_error": 5}}, "use one of max_bytes, eviction"),
         ({"settings": {"eviction": "lru"}}, "must be one of ('use', 'written', 'none')"),
         ({"settings": {"max_bytes": "1GB"}}, "max_bytes must be an integer"),
         ({"cache_timeout": "5s"}, "cache_timeout must be a number of seconds"),
+        ({"local_copies": "yes"}, "must be True or False"),
+        ({"local_copy_bytes": 0}, "must be a positive integer"),
         ({"key_file": "/missing/key"}, "/missing/key"),
     ],
 )

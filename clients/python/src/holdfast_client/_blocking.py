@@ -12,7 +12,7 @@ from ._config import ClientOptions
 from ._context import CLOSE_SECONDS
 from ._coordination import AsyncCandidacy, AsyncElection, AsyncGroup, AsyncMembership, AsyncSemaphore
 from ._delivery import Message
-from ._entries import BatchRead, Entry, entry_of, stored_keys
+from ._entries import Entry, stored_keys
 from ._errors import GrantLostError, HoldfastError
 from ._grants import AsyncGrant, AsyncHold, AsyncLeadership, GrantState, is_stop_request, thread_or_task
 from ._http import Response
@@ -311,8 +311,16 @@ class Cache(_Wrapper[AsyncCache]):
     purge = _blocking(AsyncCache.purge)
     watch = _iterating(AsyncCache.watch)
 
+    def with_local_copies(self) -> "Cache":
+        return Cache(self._inner.with_local_copies())
+
+    with_local_copies.__doc__ = AsyncCache.with_local_copies.__doc__
+
     def get(self, key: str) -> Entry | None:
-        return entry_of(self._inner._context.config.serializer, self._read(self._inner._read(key)))
+        copies = self._inner._copies
+        if copies and (copy := copies.get(key) or (block(copies.fetch([key])).get(key) if copies.wants(key) else None)):
+            return copy.entry
+        return self._inner._entry(key, self._read(self._inner._read(key)))
 
     def set(
         self,
@@ -346,10 +354,12 @@ class Cache(_Wrapper[AsyncCache]):
 
     def get_many(self, keys: Iterable[str]) -> dict[str, Entry]:
         """Returns the entries that exist, by key. They are not one consistent snapshot."""
-        read = BatchRead(self._inner._path, keys, self._inner._context.config.serializer)
+        read, wanted = self._inner._batch_read(keys)
+        if self._inner._copies and wanted:
+            read.omit(block(self._inner._copies.fetch(wanted)))
         for request in read.requests():
             read.add(self._read(request))
-        return read.entries()
+        return self._inner._entries(read)
 
     def set_many(self, values: Mapping[str, object], *, ttl: Duration | None = None, tags: Sequence[str] = ()) -> None:
         """Stores values independently of each other. If any is refused, raises `BatchError` after storing the rest."""
@@ -373,6 +383,8 @@ class Cache(_Wrapper[AsyncCache]):
 
         After `wait`, a caller runs its own loader, and does not store the value.
         """
+        if copy := self._inner._loaded_copy(key, ttl, tags, wait):
+            return copy.entry and copy.entry.value
         found = block(self._inner._find(key, ttl, tags, wait))
         if not isinstance(found, Load):
             return found and found.value

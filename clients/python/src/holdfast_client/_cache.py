@@ -5,10 +5,13 @@ import re
 from collections.abc import AsyncGenerator, Awaitable, Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
+from dataclasses import replace
 from time import monotonic
 from typing import Any, Literal, TypedDict, Unpack
 
 from ._context import FAREWELL_SECONDS, Context
+from ._copy_reader import CopyReader
+from ._copy_table import Copy
 from ._deletions import Kind
 from ._entries import (
     MISSES,
@@ -164,8 +167,20 @@ class FillLease(Load):
 
 class AsyncCache:
     def __init__(self, context: Context, name: str) -> None:
-        self._context, self._segment = context, segment(name)
+        self._context, self._name, self._segment = context, name, segment(name)
         self._path = f"caches/{self._segment}"
+        self._copies: CopyReader | None = None
+
+    def with_local_copies(self) -> "AsyncCache":
+        """Returns a view of this cache that keeps copies of the entries that it reads in this process.
+
+        Reads remain linearizable, because every change waits until the copies are dropped. In return, if this process
+        dies or is paused, it delays the next change of those entries by up to 1.5 seconds. The cache needs the setting
+        `client_copies`; otherwise the view reads from the cluster.
+        """
+        view = AsyncCache(self._context, self._name)
+        view._copies = CopyReader(self._context, self._name)
+        return view
 
     async def create(self, **settings: Unpack[CacheSettings]) -> bool:
         """Creates the cache unless it exists, and returns whether it did.
@@ -182,16 +197,19 @@ class AsyncCache:
         """Changes the given `CacheSettings`, and keeps the others. `None` restores a default."""
         await self._context.define(Request("PATCH", self._path, merge_patch(changes)))
 
-    @on_private_loop
     async def get(self, key: str) -> Entry | None:
-        return entry_of(self._context.config.serializer, await _send(self._context, self._read(key)))
+        if copy := await self._copy(key):
+            return copy.entry
+        return self._entry(key, await _send(self._context, self._read(key)))
 
     async def get_many(self, keys: Iterable[str]) -> dict[str, Entry]:
         """Returns the entries that exist, by key. They are not one consistent snapshot."""
-        read = BatchRead(self._path, keys, self._context.config.serializer)
+        read, wanted = self._batch_read(keys)
+        if self._copies and wanted:
+            read.omit(await self._copies.fetch(wanted))
         for request in read.requests():
             read.add(await _send(self._context, request))
-        return read.entries()
+        return self._entries(read)
 
     async def keys(self, prefix: str = "") -> list[str]:
         """Lists the keys with a prefix, in order. A key that is stored as a digest is listed as that digest."""
@@ -333,6 +351,8 @@ class AsyncCache:
 
         After `wait`, a caller runs its own loader, and does not store the value.
         """
+        if copy := self._loaded_copy(key, ttl, tags, wait):
+            return copy.entry and copy.entry.value
         found = await self._find(key, ttl, tags, wait)
         if not isinstance(found, Load):
             return found and found.value
@@ -351,6 +371,19 @@ class AsyncCache:
         """Yields the entries with a prefix now and after changes, until the client is closed."""
         return self._context.watch(f"{self._path}/view", "state", self._view, prefix=prefix, base64="true")
 
+    async def _copy(self, key: str) -> Copy | None:
+        if not (copies := self._copies):
+            return None
+        return copies.get(key) or ((await copies.fetch([key])).get(key) if copies.wants(key) else None)
+
+    def _loaded_copy(self, key: str, ttl: Duration | None, tags: Sequence[str], wait: Duration | None) -> Copy | None:
+        """Returns a copy that makes a load unnecessary. Wrong options are refused on a hit too."""
+        if not (self._copies and (copy := self._copies.get(key))) or copy.needs_load:
+            return None
+        members(ttl=ttl, wait=wait)
+        checked_tags(tags)
+        return copy
+
     @on_private_loop
     async def _find(
         self, key: str, ttl: Duration | None, tags: Sequence[str], wait: Duration | None
@@ -359,7 +392,11 @@ class AsyncCache:
         if (loads := _enclosing_loads.get()) and loads[-1].holds_lease(self._context, write.path):
             return Load(self._context, write)  # it would wait for its own lease
         try:
+            if (copy := await self._copy(key)) and not copy.needs_load:
+                return copy.entry
             if response := await self._look_up(write, 0, Lane.CALL):  # does not queue behind the polls of other keys
+                if self._copies and not copy:
+                    self._copies.record(key, entry_of(None, response))
                 return self._outcome(write, response)
             with suppress(TimeoutError):
                 async with asyncio.timeout(None if limit == math.inf else limit):
@@ -402,10 +439,42 @@ class AsyncCache:
         """Returns None if the entry is missing and another caller has its lease."""
         request = Request("GET", write.path, headers={"Prefer": f"wait={wait}"}, accept=MISSES, wait=wait, lane=lane)
         request.entries = write.entries
-        response = await _send(self._context, request)
+        response = await (_send(self._context, request) if wait else self._share(request))
         if response.status < 300 or "fill-lease" in response.headers or response.json()["code"] == "entry-absent":
             return response
         return None
+
+    async def _share(self, request: Request) -> Response:
+        """Only the caller that has sent the request gets its fill lease."""
+        reads = self._context.process.shared_reads
+        response: Response
+        response, own = await reads.read(request.path, request, lambda: _send(self._context, request))
+        if own:
+            return response
+        return replace(
+            response, headers={name: text for name, text in response.headers.items() if name != "fill-lease"}
+        )
+
+    def _entry(self, key: str, response: Response) -> Entry | None:
+        entry = entry_of(self._context.config.serializer, response)
+        if self._copies:
+            self._copies.record(key, entry)
+        return entry
+
+    def _batch_read(self, keys: Iterable[str]) -> tuple[BatchRead, list[str]]:
+        """Returns a read that omits the keys with a copy, and the keys that should get one."""
+        read = BatchRead(self._path, keys, self._context.config.serializer)
+        if not (copies := self._copies):
+            return read, []
+        read.omit({key: copy for key in read.requested if (copy := copies.get(key))})
+        return read, [key for key in read.requested if copies.wants(key)]
+
+    def _entries(self, read: BatchRead) -> dict[str, Entry]:
+        entries = read.entries()
+        if self._copies:
+            for key in read.requested:
+                self._copies.record(key, entries.get(key))
+        return entries
 
     def _outcome(self, write: Request, response: Response, followers: Sequence[Follower] = ()) -> Entry | Load | None:
         entry = entry_of(self._context.config.serializer, response)

@@ -36,6 +36,8 @@ class ClientOptions(TypedDict, total=False):
     """
     requests_max: int
     """How many calls are sent at once, while the others wait for their turn. The default is 32."""
+    local_copy_bytes: int
+    """The memory for the local copies of all caches. The default is 64 MiB."""
     serializer: Serializer | None
     """Replaces JSON for the values of messages and cache entries."""
 
@@ -61,6 +63,7 @@ class Config:
         cache_timeout = options.get("cache_timeout")
         self.cache_timeout = None if cache_timeout is None else seconds("cache_timeout", cache_timeout)
         self.requests_max = positive_int("requests_max", options.get("requests_max", 32))
+        self.copy_bytes = positive_int("local_copy_bytes", options.get("local_copy_bytes", 64 * 1024 * 1024))
         self.serializer = options.get("serializer")
         if self.serializer is not None and not all(hasattr(self.serializer, name) for name in ("encode", "decode")):
             raise TypeError(f"serializer must have the methods encode and decode, but is {self.serializer!r}")

@@ -16,11 +16,13 @@ from weakref import WeakValueDictionary, finalize
 from ._breaker import CacheBreaker
 from ._callbacks import LOOP_CHECK_SECONDS, Callback
 from ._config import Config
+from ._copy_lease import CopyLease
 from ._errors import OUTAGES, ClosedError, HoldfastError, OutcomeUnknownError, closed_error
 from ._fill_polls import FillPolls
 from ._http import Response
 from ._runtime import Call, Resource, T, log, on_private_loop, private_loop, spawn, wait_for
 from ._session import RETRY_SECONDS, Session
+from ._shared_reads import SharedReads
 from ._transport import Lane, Request, Transport
 from ._values import Content, Duration, Json, encode, members, seconds
 
@@ -41,6 +43,8 @@ class Process:
     def __init__(self, config: Config) -> None:
         self.transport = Transport(config)
         self.caches = CacheBreaker(self.transport)
+        self.copy_lease = CopyLease(self.transport)
+        self.shared_reads = SharedReads()
         self.fill_polls = FillPolls()
         self.activities: set[Activity] = set()
         self.member_turns: WeakValueDictionary[str, asyncio.Lock] = WeakValueDictionary()
@@ -100,6 +104,7 @@ class Process:
                     await session.send(
                         Request("DELETE", f"sessions/{session.id}", timeout=FAREWELL_SECONDS, lane=Lane.POLL)
                     )
+        await self.copy_lease.close()
         self.transport.close()
         self.caches.close()
 

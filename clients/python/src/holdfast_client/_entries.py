@@ -2,10 +2,11 @@
 
 import base64
 import hashlib
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from urllib.parse import quote
 
+from ._copy_table import Copy
 from ._errors import HoldfastError, from_problem
 from ._http import Response
 from ._outgoing import batches
@@ -17,7 +18,7 @@ DIGEST_MARKER = "sha256:"
 KEY_BYTES_MAX = 512
 VALUE_BYTES_MAX = 1024 * 1024
 
-_BATCH_MAX = 1000
+BATCH_MAX = 1000
 """So many keys also fit into one request, whatever their characters."""
 
 
@@ -59,14 +60,23 @@ def entry_of(serializer: Serializer | None, response: Response) -> Entry | None:
     if response.status >= 300:
         return None
     headers = response.headers
-    version = int(headers["etag"].removeprefix("W/").strip('"'))
     stale = "detail=stale" in headers.get("cache-status", "")
-    return decoded_by(serializer, Entry(response.content, headers.get("content-type", ""), version, stale))
+    return decoded_by(serializer, Entry(response.content, headers.get("content-type", ""), version_of(response), stale))
+
+
+def version_of(response: Response) -> int:
+    return int(response.headers["etag"].removeprefix("W/").strip('"'))
 
 
 def entry_of_row(serializer: Serializer | None, row: Json, stale: bool) -> Entry:
     entry = Entry(base64.b64decode(row["value"]), row.get("contentType") or "", int(row["version"]), stale)
     return decoded_by(serializer, entry)
+
+
+def entry_of_item(serializer: Serializer | None, item: Json) -> Entry:
+    """Converts a successful item of a batch."""
+    remaining = item.get("remainingMillis")
+    return entry_of_row(serializer, item, remaining is not None and remaining <= 0)
 
 
 def oversized(contents: dict[str, Content]) -> dict[str, HoldfastError]:
@@ -84,12 +94,12 @@ def put_batches(contents: dict[str, Content], ttl: Duration | None, tags: Sequen
         {"key": key, "value": base64.b64encode(content.data).decode(), "contentType": content.content_type, **shared}
         for key, content in contents.items()
     ]
-    return batches(items, _BATCH_MAX)
+    return batches(items, BATCH_MAX)
 
 
 def delete_batches(stored: Iterable[str]) -> list[list[Json]]:
     items = [{"key": key} for key in stored]
-    return [items[at : at + _BATCH_MAX] for at in range(0, len(items), _BATCH_MAX)]
+    return [items[at : at + BATCH_MAX] for at in range(0, len(items), BATCH_MAX)]
 
 
 class BatchRead:
@@ -98,20 +108,27 @@ class BatchRead:
     def __init__(self, cache_path: str, keys: Iterable[str], serializer: Serializer | None) -> None:
         self._path, self._serializer = f"{cache_path}/entries/batch-get", serializer
         self._stored = stored_keys(keys)
+        self.requested = list(self._stored)
+        """The keys that are not omitted."""
         self._pending = list(dict.fromkeys(self._stored.values()))
         self._found: dict[str, Entry] = {}
 
+    def omit(self, copies: Mapping[str, Copy]) -> None:
+        """Takes the results for some keys, which then need no request."""
+        stored = {self._stored[key]: copy.entry for key, copy in copies.items()}
+        self.requested = [key for key in self.requested if self._stored[key] not in stored]
+        self._pending = [key for key in self._pending if key not in stored]
+        self._found |= {key: entry for key, entry in stored.items() if entry}
+
     def requests(self) -> Iterator[Request]:
         while self._pending:
-            keys, self._pending = self._pending[:_BATCH_MAX], self._pending[_BATCH_MAX:]
+            keys, self._pending = self._pending[:BATCH_MAX], self._pending[BATCH_MAX:]
             yield Request("POST", self._path, {"keys": keys, "base64": True}, read_only=True, entries=keys)
 
     def add(self, response: Response) -> None:
         for item in response.json()["items"]:
             if item["status"] < 300:
-                remaining = item.get("remainingMillis")
-                stale = remaining is not None and remaining <= 0
-                self._found[item["key"]] = entry_of_row(self._serializer, item, stale)
+                self._found[item["key"]] = entry_of_item(self._serializer, item)
             elif item["code"] == "body-too-large":  # the response was full
                 self._pending.append(item["key"])
             elif item["code"] not in MISSES:

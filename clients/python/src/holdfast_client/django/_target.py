@@ -26,13 +26,17 @@ class Target(LazyCache):
     """The cache that an alias uses."""
 
     def __init__(self, location: str | Sequence[str], given: object) -> None:
-        options = known_options("OPTIONS", given, ["cache", "settings", *CLIENT_OPTIONS])
+        options = known_options("OPTIONS", given, ["cache", "settings", "local_copies", *CLIENT_OPTIONS])
         name = text_option("cache", options.pop("cache", "django"))
         settings = creation_settings("settings", options.pop("settings", {}), CacheSettings, _SETTINGS)
+        if not isinstance(local_copies := options.pop("local_copies", False), bool):
+            raise TypeError(f"'local_copies' must be True or False, but is {local_copies!r}")
         # The creation of the cache is subject to request_timeout, so each of the two is the other's default.
         limit = seconds("cache_timeout", options.get("cache_timeout") or _TIMEOUT_SECONDS)
         options.setdefault("cache_timeout", options.setdefault("request_timeout", limit))
         self.client = Holdfast(location.replace(";", ",") or None if isinstance(location, str) else location, **options)
         super().__init__(self.client, name, settings)
+        if local_copies:
+            self.settings["client_copies"], self.cache = True, self.cache.with_local_copies()
         self.urls = frozenset(self.client._inner._context.config.urls)
         self.timeout = options["cache_timeout"]

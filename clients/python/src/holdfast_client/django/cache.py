@@ -5,11 +5,13 @@ import inspect
 import math
 import operator
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from contextlib import suppress
 from typing import Any, TypeVar
 
 from asgiref.sync import sync_to_async
 from django.conf import settings
 from django.core.cache.backends.base import DEFAULT_TIMEOUT, BaseCache
+from django.core.exceptions import SynchronousOnlyOperation
 
 from .. import BatchError, Cache, Entry, HoldfastError
 from .._entries import digest
@@ -25,7 +27,7 @@ T = TypeVar("T")
 
 
 class HoldfastCache(BaseCache):  # type: ignore[misc]
-    """`LOCATION` has the URLs of the nodes. `OPTIONS` has `cache`, `settings` and the options of the client."""
+    """`LOCATION` has the URLs of the nodes. `OPTIONS` has `cache`, `settings`, `local_copies` and client options."""
 
     def __init__(self, location: str | Sequence[str], params: Mapping[str, Any]) -> None:
         super().__init__({name: value for name, value in params.items() if name != "OPTIONS"})
@@ -45,6 +47,13 @@ class HoldfastCache(BaseCache):  # type: ignore[misc]
     def get(self, key: object, default: object = None, version: int | None = None) -> Any:
         entry = self._get(self._key(key, version))
         return decode(entry.data) if entry else default
+
+    async def aget(self, key: object, default: object = None, version: int | None = None) -> Any:
+        """Reads a local copy without switching to a thread, unless unpickling it runs a query."""
+        if (copies := self.target.cache._inner._copies) and (copy := copies.get(self._key(key, version))):
+            with suppress(SynchronousOnlyOperation):
+                return decode(copy.entry.data) if copy.entry and not copy.entry.stale else default
+        return await super().aget(key, default, version)
 
     def has_key(self, key: object, version: int | None = None) -> bool:
         return self._get(self._key(key, version)) is not None
