@@ -22,7 +22,9 @@ from django.test import override_settings
 from django.utils import timezone
 from support import TIMEOUT, counts, eventually
 
-from holdfast_client import Holdfast, HoldfastError
+from holdfast_client import Content, Holdfast, HoldfastError
+from holdfast_client._runtime import block
+from holdfast_client.django._writes import RecordWriter, Write
 
 tasks = pytest.importorskip("django.tasks")
 os.environ["DJANGO_SETTINGS_MODULE"] = "django_site"
@@ -120,6 +122,33 @@ def test_results_are_recorded(site: Site) -> None:
     eventually(lambda: counts(site.queue) == {"dead": len(failing)})
     assert "convert the keys" in failing["keys"].errors[0].traceback
     assert "serializer" not in failing["keys"].errors[0].traceback
+
+
+def test_task_takes_two_writes_and_no_read(site: Site, requests: list[str]) -> None:
+    for number in range(5):
+        jobs.echo.enqueue(number)
+    requests.clear()
+    with import_module("holdfast_client.django._runner").TaskRunner(jobs.echo.get_backend(), None).serve("default", 1):
+        eventually(lambda: counts(site.queue) == {})
+    assert [line.rpartition("/")[2] for line in requests if "/entries" in line] == ["batch-put"] * 10
+
+
+def test_concurrent_writes_share_a_request_and_fail_separately(site: Site, requests: list[str]) -> None:
+    site.records.create()
+    site.records.set_many(dict.fromkeys("abc", "old"))
+    versions = {key: entry.version for key, entry in site.records.get_many(list("abc")).items()}
+    site.records.set("b", "changed")
+    writer = RecordWriter(site.records._inner)
+
+    async def write_all() -> list[int | None]:
+        writes = [Write(key, Content(b"new", "text/plain"), 600, versions[key]) for key in "abca"]
+        return await asyncio.gather(*map(writer.write_shared, writes))
+
+    requests.clear()
+    results = block(write_all())
+    assert len([line for line in requests if "/entries" in line]) == 1
+    a, b, c = site.records.get_many(list("abc")).values()
+    assert (results, [a.value, b.value, c.value]) == ([a.version, None, c.version, None], ["new", "changed", "new"])
 
 
 def test_failed_task_is_logged_and_a_redrive_runs_it_again(site: Site) -> None:

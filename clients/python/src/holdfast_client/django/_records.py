@@ -18,6 +18,9 @@ from django.utils.module_loading import import_string
 from .. import Message
 from .._values import Json, encode
 
+VERSION_FIELD = "record_version"
+"""In a message, the version of the cache entry that has the same record."""
+
 _TRACEBACK_LENGTH_MAX = 16 * 1024
 _ERRORS_MAX = 10
 _LEVEL_STARTS = (-49, -9, 0, 1, 5, 10, 20, 50, 100)

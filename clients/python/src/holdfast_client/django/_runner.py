@@ -5,7 +5,6 @@ import math
 import os
 import socket
 import uuid
-from collections.abc import Callable
 from dataclasses import replace
 from typing import NoReturn
 
@@ -13,18 +12,16 @@ from django.db import close_old_connections
 from django.tasks import Task, TaskContext
 from django.tasks.signals import task_finished, task_started
 
-from .. import HoldfastError, Message, RetryLaterError, UnprocessableError, Worker
+from .. import HoldfastError, Message, UnprocessableError, Worker
 from .._callbacks import InterruptedCallbackError
-from .._errors import OUTAGES
-from .._runtime import block, log
+from .._runtime import block
 from .._worker import AsyncWorker
+from ._progress import Progress
 from ._records import Record, as_json, now
 from ._retries import Retries
 from .tasks import HoldfastBackend
 
-_RETRY_SECONDS = 1
 _REASON_LENGTH_MAX = 255
-_FULL_STATUSES = (429, 507)
 
 
 class TaskFailedError(Exception):
@@ -60,7 +57,7 @@ class TaskRunner:
 
     def _handle(self, message: Message) -> None:
         try:
-            sent = Record.of(message)
+            sent, progress = Record.of(message), Progress(self._store, message)
         except (AttributeError, KeyError, TypeError, ValueError) as error:
             raise UnprocessableError("the message is not a task; send other messages to another queue") from error
         if (number := next(self._numbers)) >= self._tasks_max:
@@ -71,7 +68,7 @@ class TaskRunner:
         self.running.add(id(message))
         close_old_connections()
         try:
-            self._run(message, sent)
+            self._run(progress, sent)
         finally:
             self.running.discard(id(message))
             close_old_connections()
@@ -81,41 +78,43 @@ class TaskRunner:
             if isinstance(activity, AsyncWorker):
                 activity._begin_stop(math.inf)
 
-    def _run(self, message: Message, sent: Record) -> None:
+    def _run(self, progress: Progress, sent: Record) -> None:
         try:
             task = sent.task(self._backend.alias)
         except Exception:
             # Another worker may know the task. If none does, the record must lead to the dead letter.
-            if self._update(message, sent, lambda record: replace(record, status="READY", finished_at=None)):
+            if progress.update(sent, lambda record: replace(record, status="READY", finished_at=None)):
                 raise
             return
-        if not (started := self._update(message, sent, self._start)):
+        if not (started := progress.update(sent, self._start)):
             return
         task_started.send_robust(type(self._backend), task_result=started.result(task))
         try:
             value = _call(task, started)
         except BaseException as error:
-            self._fail(message, task, started, error, Retries.of(task))
+            self._fail(progress, task, started, error, Retries.of(task))
         try:
             value = as_json("the return value", value)
         except Exception as error:
-            self._fail(message, task, started, error, Retries())  # the task itself has done its work
+            self._fail(progress, task, started, error, Retries())  # the task itself has done its work
         try:
-            self._finish(message, task, replace(started, status="SUCCESSFUL", return_value=value, finished_at=now()))
+            self._finish(progress, task, replace(started, status="SUCCESSFUL", return_value=value, finished_at=now()))
         except HoldfastError as error:
             if error.status != 413:
                 raise
             error.add_note("The result of the task is too large. Store it elsewhere, and return its id.")
-            self._fail(message, task, started, error, Retries())
+            self._fail(progress, task, started, error, Retries())
 
-    def _fail(self, message: Message, task: Task, started: Record, error: BaseException, retries: Retries) -> NoReturn:
+    def _fail(
+        self, progress: Progress, task: Task, started: Record, error: BaseException, retries: Retries
+    ) -> NoReturn:
         """Must be called while the error is being handled, because Django's receiver logs the current exception."""
         failed = started.failed(error)
         if started.retries < retries.times and isinstance(error, retries.on):
             waiting = replace(failed, status="READY", finished_at=None, retries=started.retries + 1)
-            self._update(message, waiting, lambda _: waiting)
+            progress.update(waiting, lambda _: waiting)
             raise TaskFailedError(started, error) from error
-        self._finish(message, task, replace(failed, retries=0))  # a redrive has all retries again
+        self._finish(progress, task, replace(failed, retries=0))  # a redrive has all retries again
         raise TaskGivenUpError(started, error) from error
 
     def _start(self, record: Record) -> Record:
@@ -125,36 +124,9 @@ class TaskRunner:
             record, status="RUNNING", started_at=first, last_attempted_at=time, finished_at=None, worker_ids=workers
         )
 
-    def _finish(self, message: Message, task: Task, outcome: Record) -> None:
-        if self._update(message, outcome, lambda _: outcome):
+    def _finish(self, progress: Progress, task: Task, outcome: Record) -> None:
+        if progress.update(outcome, lambda _: outcome):
             task_finished.send_robust(type(self._backend), task_result=outcome.result(task))
-
-    def _update(self, message: Message, fallback: Record, change: Callable[[Record], Record]) -> Record | None:
-        """Changes the stored record, or `fallback` if there is none. Returns None if the task has already succeeded.
-
-        Waits through an outage or a full cache for as long as the delivery lasts, so that the task is not repeated.
-        """
-        changed = None
-        while True:
-            try:
-                entry = self._store.read(fallback.id)
-                record = Record.parse(entry.json()) if entry else fallback
-                if changed and entry and (record.fence, record.status) == (changed.fence, changed.status):
-                    return changed  # only the response to the write was lost
-                if entry and record.status == "SUCCESSFUL":
-                    return None
-                if record.fence > message.fence:
-                    log.warning("leaving the task %s to the worker that has received it since", record.id)
-                    raise RetryLaterError(0)
-                changed = replace(change(record), message_id=message.id, fence=message.fence)
-                if self._store.write(changed, entry):
-                    return changed
-            except HoldfastError as error:
-                if not (isinstance(error, OUTAGES) or error.status in _FULL_STATUSES):
-                    raise
-                log.warning("cannot record the progress of the task %s: %s", fallback.id, error)
-                if message.cancelled.wait(_RETRY_SECONDS):
-                    raise
 
 
 def _call(task: Task, record: Record) -> object:

@@ -1,10 +1,12 @@
 """The state of tasks in the cluster: a message in a queue, and a record in a cache."""
 
 from .. import Entry, Holdfast, HoldfastError, MessageStatus, Queue, QueueSettings
-from .._values import seconds
+from .._runtime import block
+from .._values import encode, seconds
 from ._options import CLIENT_OPTIONS, LIFETIME_MAX, creating, creation_settings, known_options, text_option
-from ._records import Record
+from ._records import VERSION_FIELD, Record
 from ._target import LazyCache
+from ._writes import RecordWriter, Write
 
 _RESULT_SECONDS = 24 * 3600
 _UNFINISHED_SECONDS = 7 * 24 * 3600
@@ -33,6 +35,7 @@ class TaskStore:
             raise ValueError(f"result_ttl must be positive and at most 365 days, but is {self._result_ttl} seconds")
         self.client = Holdfast(options.pop("url", None), **options)
         self._records = LazyCache(self.client, f"{self.prefix}results", {"eviction": "none"})
+        self._writer = RecordWriter(self._records.cache._inner)
         self._queues: dict[str, Queue] = {}
 
     def queue(self, name: str) -> Queue:
@@ -48,10 +51,12 @@ class TaskStore:
         if "failures_max" in self.queue_settings:
             self.queue(name).update(failures_max=self.queue_settings["failures_max"])
 
-    def send(self, record: Record, delay: float) -> None:
+    def send(self, record: Record, version: int | None, delay: float) -> None:
+        """The version of the stored record lets a worker replace it without reading it."""
         name = record.queue_name
+        body = vars(record) | {VERSION_FIELD: version and str(version)}
         creating(
-            lambda: self.queue(name).send(vars(record), priority=record.level, delay=delay or None),
+            lambda: self.queue(name).send(body, priority=record.level, delay=delay or None),
             "queue-unknown",
             lambda: self.create_queue(name),
         )
@@ -67,15 +72,18 @@ class TaskStore:
     def read(self, task_id: str) -> Entry | None:
         return self._records.call(lambda cache: cache.get(task_id))
 
-    def write(self, record: Record, replaced: Entry | None, delay: float = 0) -> bool:
-        """Returns False if the record has changed since it was read as `replaced`."""
+    def write(self, record: Record, replaced: int | None, delay: float = 0) -> int | None:
+        """Returns the new version, or None if the stored record no longer has the version `replaced`."""
+        write = self._as_write(record, replaced, delay)
+        return self._records.call(lambda _: block(self._writer.write_alone(write)))
+
+    def try_write(self, record: Record, replaced: int) -> int | None:
+        """Like `write`, but shares a request with other threads, and returns None after any failure."""
+        return block(self._writer.write_shared(self._as_write(record, replaced, 0)))
+
+    def _as_write(self, record: Record, replaced: int | None, delay: float) -> Write:
         ttl = self._result_ttl if record.finished else delay + max(self._result_ttl, _UNFINISHED_SECONDS)
-        version = replaced.version if replaced else None
-        return self._records.call(
-            lambda cache: cache.set(
-                record.id, vars(record), ttl=min(ttl, LIFETIME_MAX), if_absent=not replaced, if_version=version
-            )
-        )
+        return Write(record.id, encode(vars(record)), min(ttl, LIFETIME_MAX), replaced)
 
     def delete(self, task_id: str) -> None:
         self._records.cache.delete(task_id)

@@ -93,9 +93,9 @@ class HoldfastBackend(BaseTaskBackend):  # type: ignore[misc]
         return record.result(record.task(self.alias))
 
     def _submit(self, record: Record, delay: float) -> None:
-        self.store.write(record, None, delay)
+        version = self.store.write(record, None, delay)
         try:
-            self.store.send(record, delay)
+            self.store.send(record, version, delay)
         except HoldfastError as error:
             if error.status:  # the message was refused; after an outage, the record expires instead
                 with suppress(HoldfastError):
