@@ -107,7 +107,7 @@ class ActionGeneratorTest {
 
     @Test
     void regressionsAreDocumented() throws IOException {
-        var page = Files.readString(Path.of("docs", "internals", "cluster-histories.md"));
+        var page = Files.readString(Path.of("docs", "internals", "fault-tests.md"));
 
         assertThat(Regression.values())
                 .allMatch(one -> page.contains("`" + one + "`")

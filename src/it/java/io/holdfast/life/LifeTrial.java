@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Applies sequences of operator actions and faults to real clusters. Not part of the build: run it with {@code
- * ./holdfast prove life}. The options are described in docs/internals/cluster-histories.md.
+ * ./holdfast prove life}. The options are described in docs/internals/fault-tests.md.
  */
 @NeedsRedis
 class LifeTrial {

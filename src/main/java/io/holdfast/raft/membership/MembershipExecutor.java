@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the actions of the {@link MembershipPlanner} in the groups that this node leads, one at a time in each group. A
- * failed action is planned anew. See docs/internals/membership-decisions.md.
+ * failed action is planned anew. See docs/internals/membership.md.
  */
 final class MembershipExecutor {
 

@@ -1,5 +1,5 @@
 /**
- * Decides on members and leaders, as pure functions of immutable views. See docs/internals/membership-decisions.md
+ * Decides on members and leaders, as pure functions of immutable views. See docs/internals/membership.md
  * and docs/internals/reachability.md.
  */
 @NullMarked

@@ -49,7 +49,7 @@ class MembershipSimulationTest {
         LIVENESS_SEEDS.forEach(seed -> MembershipHistory.runWithPermanentFaults(seed, false));
     }
 
-    /** The seeds are fixed, because a few others reach the limits that membership-decisions.md lists. */
+    /** The seeds are fixed, because a few others reach the limits that membership.md lists. */
     @Test
     void leadersSettleAndMembershipChangesFinishIfLinksOutsideAMajorityStayBlocked() {
         LINK_SEEDS
