@@ -50,7 +50,7 @@ def request_value(process: subprocess.Popen[str]) -> None:
     print(file=process.stdin, flush=True)
 
 
-def test_hits_need_no_request_and_share_no_value(cache: Cache, requests: list[str]) -> None:
+def test_hits_need_no_request_and_share_no_value(cache: Cache, name: str, requests: list[str]) -> None:
     view = cache.with_local_copies()
 
     async def read_asynchronously() -> list[object]:
@@ -64,7 +64,7 @@ def test_hits_need_no_request_and_share_no_value(cache: Cache, requests: list[st
         view.get_or_load("k", pytest.fail).append("changed by a caller")
         values = [value(view), view.get_many(["k", "missing"])["k"].value, *asyncio.run(read_asynchronously())]
         assert (values, view.get("missing")) == ([["old"]] * 5, None)
-        return not any("/entries" in line for line in requests)
+        return not any(f"{name}/entries" in line for line in requests)
 
     eventually(reads_locally)
     with pytest.raises(ValueError, match="ttl must be positive"):

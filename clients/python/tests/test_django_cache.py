@@ -64,7 +64,7 @@ def test_local_copies_serve_hits_and_follow_other_writers(url: str, name: str, r
             cache.get("k").append("changed by a caller")
             values = [cache.get("k"), asyncio.run(cache.aget("k")), cache.get_or_set("k", pytest.fail)]
             assert [*values, cache.get_many(["k"])["k"]] == [expected] * 4
-            return not any("/entries" in line for line in requests)
+            return not any(f"{name}/entries" in line for line in requests)
 
         cache.set("k", ["old"])
         eventually(lambda: reads_locally(["old"]))

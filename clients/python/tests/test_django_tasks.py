@@ -130,7 +130,9 @@ def test_task_takes_two_writes_and_no_read(site: Site, requests: list[str]) -> N
     requests.clear()
     with import_module("holdfast_client.django._runner").TaskRunner(jobs.echo.get_backend(), None).serve("default", 1):
         eventually(lambda: counts(site.queue) == {})
-    assert [line.rpartition("/")[2] for line in requests if "/entries" in line] == ["batch-put"] * 10
+    assert [line.rpartition("/")[2] for line in requests if f"{site.prefix}results/entries" in line] == [
+        "batch-put"
+    ] * 10
 
 
 def test_concurrent_writes_share_a_request_and_fail_separately(site: Site, requests: list[str]) -> None:
@@ -146,7 +148,7 @@ def test_concurrent_writes_share_a_request_and_fail_separately(site: Site, reque
 
     requests.clear()
     results = block(write_all())
-    assert len([line for line in requests if "/entries" in line]) == 1
+    assert len([line for line in requests if f"{site.prefix}results/entries" in line]) == 1
     a, b, c = site.records.get_many(list("abc")).values()
     assert (results, [a.value, b.value, c.value]) == ([a.version, None, c.version, None], ["new", "changed", "new"])
 

@@ -66,7 +66,7 @@ def test_callers_of_one_key_share_their_reads(client: Holdfast, name: str, reque
 
     # On the private loop, all calls begin before the first response arrives, however slow the machine is.
     assert (block(main()), len(loads)) == (["value"] * 500, 1)
-    assert len([line for line in requests if "/entries/" in line]) <= 20
+    assert len([line for line in requests if f"{name}/entries/" in line]) <= 20
 
 
 def test_caller_does_not_share_a_read_that_began_before_it(stub: StubNode) -> None:
