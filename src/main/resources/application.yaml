@@ -14,7 +14,7 @@ server:
     max-swallow-size: 256KB
     # The tags of an entry take up to 9 KB, and the attributes of a raw message up to 12 KB.
     max-http-response-header-size: 16KB
-    # io.holdfast.web.routing.LoadLimit accepts fewer if the heap is small.
+    # io.holdfast.web.load.LoadLimit accepts fewer if the heap is small.
     max-connections: 8192
     accept-count: 1024
     # Omits the probes that nodes send each other.

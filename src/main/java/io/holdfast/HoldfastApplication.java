@@ -1,6 +1,6 @@
 package io.holdfast;
 
-import io.holdfast.cluster.NameCache;
+import io.holdfast.runtime.NameCache;
 import io.holdfast.startup.DisposableNode;
 import io.holdfast.startup.JarCommands;
 import io.holdfast.startup.MachineCheck;

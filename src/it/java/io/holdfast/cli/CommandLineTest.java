@@ -2,8 +2,8 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.backup.ArchiveDescription;
-import io.holdfast.backup.ArchiveWriter;
+import io.holdfast.archive.ArchiveDescription;
+import io.holdfast.archive.ArchiveWriter;
 import io.holdfast.fixture.Launcher;
 import io.holdfast.fixture.Launcher.Outcome;
 import io.holdfast.fixture.RecordingServer;

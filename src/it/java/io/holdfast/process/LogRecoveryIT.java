@@ -2,11 +2,11 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.disk.DurableIndex;
+import io.holdfast.disk.GroupFiles;
+import io.holdfast.disk.LogRepair;
 import io.holdfast.fixture.Lane;
 import io.holdfast.harness.DiskImage;
-import io.holdfast.store.DurableIndex;
-import io.holdfast.store.GroupFiles;
-import io.holdfast.store.LogRepair;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

@@ -1,8 +1,8 @@
 package io.holdfast.actuator;
 
-import io.holdfast.cluster.BuildCommit;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.core.FeatureBound;
+import io.holdfast.runtime.BuildCommit;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Properties;

@@ -1,5 +1,6 @@
 package io.holdfast.raft;
 
+import io.holdfast.disk.Identity;
 import io.holdfast.raft.StartupDecision.Step;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
@@ -8,7 +9,6 @@ import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.membership.ClusterConflicts;
 import io.holdfast.raft.membership.GreetingExchange;
 import io.holdfast.raft.verify.RebuildDecision;
-import io.holdfast.store.Identity;
 import java.util.List;
 
 /** Collects the facts for the {@link StartupDecision} from the data directory and the other nodes. */

@@ -4,9 +4,9 @@ import static io.holdfast.diagnosis.Phrases.duration;
 import static io.holdfast.diagnosis.Phrases.size;
 
 import io.holdfast.cluster.NodeFigures;
-import io.holdfast.cluster.NodeLoad;
 import io.holdfast.cluster.SurveyFindings;
 import io.holdfast.cluster.UsageTally;
+import io.holdfast.cluster.load.NodeLoad;
 import io.holdfast.core.Limit;
 import io.holdfast.core.LimitConsumer;
 import io.holdfast.diagnosis.DiagnosisProperties;

@@ -1,5 +1,7 @@
 package io.holdfast.raft;
 
+import io.holdfast.disk.Identity;
+import io.holdfast.disk.Quarantine;
 import io.holdfast.nodes.NodeRecord;
 import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.StartupDecision.Step;
@@ -21,8 +23,6 @@ import io.holdfast.raft.ratis.RatisServer;
 import io.holdfast.raft.storage.DataDirectory;
 import io.holdfast.raft.storage.SharedStorage;
 import io.holdfast.raft.transport.PeerPort;
-import io.holdfast.store.Identity;
-import io.holdfast.store.Quarantine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.holdfast.raft;
 
-import io.holdfast.cluster.BuildCommit;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.NoRoomException;
@@ -37,6 +36,7 @@ import io.holdfast.raft.peer.PeerResponse.Condition;
 import io.holdfast.raft.peer.PeerResponse.Failed;
 import io.holdfast.raft.peer.UpgradeAgreement;
 import io.holdfast.raft.verify.ReplicaVerifier;
+import io.holdfast.runtime.BuildCommit;
 import io.holdfast.wire.Codec;
 import java.util.function.Function;
 

@@ -1,5 +1,6 @@
 package io.holdfast.raft;
 
+import io.holdfast.disk.Identity;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
 import io.holdfast.raft.group.NodeSetup;
@@ -15,7 +16,6 @@ import io.holdfast.raft.storage.SharedStorage;
 import io.holdfast.raft.storage.StorageRefusedException;
 import io.holdfast.raft.transport.PeerAddress;
 import io.holdfast.raft.transport.PeerPort;
-import io.holdfast.store.Identity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

@@ -1,7 +1,7 @@
 package io.holdfast.raft;
 
-import io.holdfast.backup.ArchiveDescription;
-import io.holdfast.backup.ArchiveWriter;
+import io.holdfast.archive.ArchiveDescription;
+import io.holdfast.archive.ArchiveWriter;
 import io.holdfast.cluster.ClusterBackup;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.ClusterNode;
@@ -9,6 +9,8 @@ import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.WallClock;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
+import io.holdfast.disk.SnapshotCopy;
+import io.holdfast.disk.StoreFile;
 import io.holdfast.raft.backup.BackupPace;
 import io.holdfast.raft.backup.CopyRenewal;
 import io.holdfast.raft.backup.SnapshotCopies;
@@ -19,8 +21,6 @@ import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerResponse.SnapshotCopied;
 import io.holdfast.session.SessionCommand.AdvanceSequence;
-import io.holdfast.store.SnapshotCopy;
-import io.holdfast.store.StoreFile;
 import io.holdfast.wire.Codec;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.holdfast.raft;
 
+import io.holdfast.disk.Identity;
 import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.membership.BootstrapDecision;
 import io.holdfast.raft.membership.FounderGuard;
-import io.holdfast.store.Identity;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.holdfast.startup;
 
-import io.holdfast.cluster.BuildCommit;
 import io.holdfast.core.FeatureBound;
+import io.holdfast.runtime.BuildCommit;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Objects;

@@ -1,12 +1,12 @@
 package io.holdfast.startup;
 
+import io.holdfast.disk.GroupCopy;
+import io.holdfast.disk.NativeLibrary;
 import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.config.ClusterProperties;
 import io.holdfast.raft.config.NodeProperties;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.transport.PeerAddress;
-import io.holdfast.store.GroupCopy;
-import io.holdfast.store.NativeLibrary;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,8 +1,8 @@
 package io.holdfast.startup;
 
-import io.holdfast.cluster.BuildCommit;
 import io.holdfast.cluster.NodeDirectory;
 import io.holdfast.core.FeatureBound;
+import io.holdfast.runtime.BuildCommit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationContextInitializedEvent;

@@ -2,9 +2,9 @@ package io.holdfast.actuator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cluster.BuildCommit;
 import io.holdfast.cluster.PeerState;
 import io.holdfast.core.FeatureBound;
+import io.holdfast.runtime.BuildCommit;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
 import io.holdfast.web.InMemoryCoordinationGroup;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
-import io.holdfast.cluster.CircuitBreakers;
+import io.holdfast.runtime.CircuitBreakers;
 import io.holdfast.testing.Concurrent;
 import java.nio.file.Path;
 import java.util.stream.Stream;

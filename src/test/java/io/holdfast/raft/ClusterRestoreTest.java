@@ -1,15 +1,11 @@
 package io.holdfast.raft;
 
-import static io.holdfast.apikey.ApiKeyPrimitive.KEYS;
 import static io.holdfast.lock.LockPrimitive.LOCKS;
+import static io.holdfast.security.apikey.ApiKeyPrimitive.KEYS;
 import static io.holdfast.session.SessionPrimitive.SESSIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.apikey.ApiKeyCommand;
-import io.holdfast.apikey.ApiKeyHash;
-import io.holdfast.apikey.ApiKeyId;
-import io.holdfast.apikey.ApiKeyView;
 import io.holdfast.cluster.WallClock;
 import io.holdfast.core.Access;
 import io.holdfast.core.Command;
@@ -29,6 +25,10 @@ import io.holdfast.lock.LockResult.Granted;
 import io.holdfast.nodes.NodeCommand.PreferRegions;
 import io.holdfast.nodes.NodePrimitive;
 import io.holdfast.raft.config.ConfigurationRefusedException;
+import io.holdfast.security.apikey.ApiKeyCommand;
+import io.holdfast.security.apikey.ApiKeyHash;
+import io.holdfast.security.apikey.ApiKeyId;
+import io.holdfast.security.apikey.ApiKeyView;
 import io.holdfast.session.SessionCommand.OpenSession;
 import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;

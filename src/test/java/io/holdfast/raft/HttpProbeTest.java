@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.testing.Authority;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
-import io.holdfast.web.routing.HttpProtocol;
+import io.holdfast.web.server.HttpProtocol;
 import java.io.CharArrayWriter;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,15 +1,11 @@
 package io.holdfast.raft;
 
-import static io.holdfast.apikey.ApiKeyPrimitive.KEYS;
 import static io.holdfast.lock.LockPrimitive.LOCKS;
 import static io.holdfast.nodes.NodePrimitive.NODES;
+import static io.holdfast.security.apikey.ApiKeyPrimitive.KEYS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.apikey.ApiKeyCommand;
-import io.holdfast.apikey.ApiKeyHash;
-import io.holdfast.apikey.ApiKeyId;
-import io.holdfast.apikey.ApiKeyMachine;
 import io.holdfast.cluster.MembershipState;
 import io.holdfast.cluster.NotLeaderException;
 import io.holdfast.cluster.RaftRole;
@@ -25,6 +21,10 @@ import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.peer.PeerRequest;
+import io.holdfast.security.apikey.ApiKeyCommand;
+import io.holdfast.security.apikey.ApiKeyHash;
+import io.holdfast.security.apikey.ApiKeyId;
+import io.holdfast.security.apikey.ApiKeyMachine;
 import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;

@@ -2,7 +2,6 @@ package io.holdfast.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cluster.BuildCommit;
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.NodeFigures;
 import io.holdfast.cluster.NodeFigures.GroupLag;
@@ -17,6 +16,7 @@ import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerServer;
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.raft.peer.PeerSurvey;
+import io.holdfast.runtime.BuildCommit;
 import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;

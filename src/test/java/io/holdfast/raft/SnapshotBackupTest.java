@@ -6,7 +6,7 @@ import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import io.holdfast.backup.ArchiveReader;
+import io.holdfast.archive.ArchiveReader;
 import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.raft.backup.SnapshotCopies;
 import io.holdfast.raft.group.LocalGroups;

@@ -6,11 +6,11 @@ import static io.holdfast.nodes.NodeRole.EDGE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
+import io.holdfast.disk.Identity;
 import io.holdfast.raft.StartupDecision.Disk;
 import io.holdfast.raft.StartupDecision.Findings;
 import io.holdfast.raft.StartupDecision.Settings;
 import io.holdfast.raft.StartupDecision.Step;
-import io.holdfast.store.Identity;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

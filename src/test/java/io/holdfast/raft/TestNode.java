@@ -2,6 +2,7 @@ package io.holdfast.raft;
 
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.RaftGroupView;
+import io.holdfast.disk.Identity;
 import io.holdfast.raft.group.GroupGates;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
@@ -10,7 +11,6 @@ import io.holdfast.raft.membership.ClusterMembership;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.storage.SharedStorage;
 import io.holdfast.raft.verify.ReplicaVerifier;
-import io.holdfast.store.Identity;
 import java.util.List;
 
 /** A node of a {@link LocalCluster}, with short ways to the parts that tests inspect. */

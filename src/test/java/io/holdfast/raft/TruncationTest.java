@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.disk.DurableIndex;
 import io.holdfast.raft.log.AppliedState;
 import io.holdfast.raft.log.ProposalBatch;
 import io.holdfast.raft.log.ProposalBatcher;
@@ -15,7 +16,6 @@ import io.holdfast.raft.storage.LogBudget;
 import io.holdfast.raft.storage.SyncTimer;
 import io.holdfast.replica.EntryOutcome;
 import io.holdfast.replica.LogEntry;
-import io.holdfast.store.DurableIndex;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Replicas;
 import io.holdfast.testing.ThreadLimit;

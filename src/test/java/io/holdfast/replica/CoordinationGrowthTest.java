@@ -11,14 +11,14 @@ import io.holdfast.election.Candidate;
 import io.holdfast.election.ElectionCommand;
 import io.holdfast.election.ElectionMachine;
 import io.holdfast.election.ElectionName;
-import io.holdfast.group.MemberGroupCommand;
-import io.holdfast.group.MemberGroupMachine;
-import io.holdfast.group.MemberGroupName;
-import io.holdfast.group.MemberName;
 import io.holdfast.lock.LockCommand;
 import io.holdfast.lock.LockMachine;
 import io.holdfast.lock.LockMode;
 import io.holdfast.lock.LockName;
+import io.holdfast.membergroup.MemberGroupCommand;
+import io.holdfast.membergroup.MemberGroupMachine;
+import io.holdfast.membergroup.MemberGroupName;
+import io.holdfast.membergroup.MemberName;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 

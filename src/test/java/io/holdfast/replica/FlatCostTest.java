@@ -1,15 +1,12 @@
 package io.holdfast.replica;
 
-import static io.holdfast.apikey.ApiKeyPrimitive.KEYS;
 import static io.holdfast.election.ElectionPrimitive.ELECTIONS;
-import static io.holdfast.group.MemberGroupPrimitive.GROUPS;
 import static io.holdfast.lock.LockPrimitive.LOCKS;
+import static io.holdfast.membergroup.MemberGroupPrimitive.GROUPS;
+import static io.holdfast.security.apikey.ApiKeyPrimitive.KEYS;
 import static io.holdfast.semaphore.SemaphorePrimitive.SEMAPHORES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.apikey.ApiKeyCommand;
-import io.holdfast.apikey.ApiKeyHash;
-import io.holdfast.apikey.ApiKeyId;
 import io.holdfast.core.Access;
 import io.holdfast.core.AccessRole;
 import io.holdfast.core.Command;
@@ -22,12 +19,15 @@ import io.holdfast.core.TicketId;
 import io.holdfast.election.Candidate;
 import io.holdfast.election.ElectionCommand;
 import io.holdfast.election.ElectionName;
-import io.holdfast.group.MemberGroupCommand;
-import io.holdfast.group.MemberGroupName;
-import io.holdfast.group.MemberName;
 import io.holdfast.lock.LockCommand;
 import io.holdfast.lock.LockMode;
 import io.holdfast.lock.LockName;
+import io.holdfast.membergroup.MemberGroupCommand;
+import io.holdfast.membergroup.MemberGroupName;
+import io.holdfast.membergroup.MemberName;
+import io.holdfast.security.apikey.ApiKeyCommand;
+import io.holdfast.security.apikey.ApiKeyHash;
+import io.holdfast.security.apikey.ApiKeyId;
 import io.holdfast.semaphore.SemaphoreCommand;
 import io.holdfast.semaphore.SemaphoreName;
 import io.holdfast.session.SessionCommand;

@@ -6,7 +6,7 @@ import io.holdfast.testing.Eventually;
 import io.holdfast.web.Http;
 import io.holdfast.web.Http.Answer;
 import io.holdfast.web.InMemoryCoordinationGroup;
-import io.holdfast.web.routing.LoadLimit;
+import io.holdfast.web.load.LoadLimit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

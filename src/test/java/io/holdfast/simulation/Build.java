@@ -1,17 +1,17 @@
 package io.holdfast.simulation;
 
 import static io.holdfast.election.ElectionPrimitive.ELECTIONS;
-import static io.holdfast.group.MemberGroupPrimitive.GROUPS;
 import static io.holdfast.lock.LockPrimitive.LOCKS;
+import static io.holdfast.membergroup.MemberGroupPrimitive.GROUPS;
 import static io.holdfast.semaphore.SemaphorePrimitive.SEMAPHORES;
 
 import io.holdfast.core.Primitive;
 import io.holdfast.election.ElectionCommand;
 import io.holdfast.election.ElectionMachine;
-import io.holdfast.group.MemberGroupCommand;
-import io.holdfast.group.MemberGroupMachine;
 import io.holdfast.lock.LockCommand;
 import io.holdfast.lock.LockMachine;
+import io.holdfast.membergroup.MemberGroupCommand;
+import io.holdfast.membergroup.MemberGroupMachine;
 import io.holdfast.replica.LogEntry;
 import io.holdfast.replica.Replica;
 import io.holdfast.semaphore.SemaphoreCommand;

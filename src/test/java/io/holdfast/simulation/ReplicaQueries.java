@@ -2,10 +2,10 @@ package io.holdfast.simulation;
 
 import io.holdfast.election.ElectionName;
 import io.holdfast.election.ElectionQueries;
-import io.holdfast.group.MemberGroupName;
-import io.holdfast.group.MemberGroupQueries;
 import io.holdfast.lock.LockQueries;
 import io.holdfast.lock.LockQueries.Filter;
+import io.holdfast.membergroup.MemberGroupName;
+import io.holdfast.membergroup.MemberGroupQueries;
 import io.holdfast.semaphore.SemaphoreQueries;
 import io.holdfast.simulation.invariant.Scene;
 import java.util.List;

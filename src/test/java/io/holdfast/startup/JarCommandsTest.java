@@ -2,8 +2,8 @@ package io.holdfast.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cluster.BuildCommit;
 import io.holdfast.core.FeatureBound;
+import io.holdfast.runtime.BuildCommit;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

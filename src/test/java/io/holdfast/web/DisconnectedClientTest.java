@@ -4,7 +4,7 @@ import static io.holdfast.testing.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.web.Http.Answer;
-import io.holdfast.web.routing.LoadLimit;
+import io.holdfast.web.load.LoadLimit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

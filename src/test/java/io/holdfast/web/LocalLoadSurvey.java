@@ -1,9 +1,9 @@
 package io.holdfast.web;
 
 import io.holdfast.cluster.CoordinationGroup;
-import io.holdfast.cluster.LoadReport;
-import io.holdfast.cluster.LoadSurvey;
-import io.holdfast.cluster.LoadWindow;
+import io.holdfast.cluster.load.LoadReport;
+import io.holdfast.cluster.load.LoadSurvey;
+import io.holdfast.cluster.load.LoadWindow;
 import io.holdfast.core.ResourceCounter;
 import java.util.List;
 import java.util.Map;

@@ -2,17 +2,17 @@ package io.holdfast.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.apikey.ApiKeyResult;
 import io.holdfast.cache.CacheResult;
 import io.holdfast.cache.catalog.CacheCatalogResult;
 import io.holdfast.core.Rejection;
 import io.holdfast.core.Result;
 import io.holdfast.docs.CapacityCodes;
 import io.holdfast.election.ElectionResult;
-import io.holdfast.group.MemberGroupResult;
 import io.holdfast.lock.LockResult;
+import io.holdfast.membergroup.MemberGroupResult;
 import io.holdfast.queue.QueueResult;
 import io.holdfast.queue.catalog.QueueCatalogResult;
+import io.holdfast.security.apikey.ApiKeyResult;
 import io.holdfast.semaphore.SemaphoreResult;
 import java.io.IOException;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.holdfast.wire;
 
-import io.holdfast.apikey.ApiKeyPrimitive;
 import io.holdfast.cache.catalog.CacheCatalogPrimitive;
 import io.holdfast.cache.partition.CachePrimitive;
 import io.holdfast.core.Command;
@@ -9,11 +8,12 @@ import io.holdfast.core.Result;
 import io.holdfast.core.TypeTag;
 import io.holdfast.election.ElectionPrimitive;
 import io.holdfast.fence.FencePrimitive;
-import io.holdfast.group.MemberGroupPrimitive;
 import io.holdfast.lock.LockPrimitive;
+import io.holdfast.membergroup.MemberGroupPrimitive;
 import io.holdfast.nodes.NodePrimitive;
 import io.holdfast.queue.catalog.QueueCatalogPrimitive;
 import io.holdfast.queue.shard.QueuePrimitive;
+import io.holdfast.security.apikey.ApiKeyPrimitive;
 import io.holdfast.semaphore.SemaphorePrimitive;
 import io.holdfast.session.IdempotencyTable;
 import io.holdfast.session.SessionPrimitive;
@@ -86,10 +86,10 @@ final class WireTypes {
             Map.entry(
                     "membership",
                     List.of(
-                            "io.holdfast.group.MemberGroupMachine$Head",
-                            "io.holdfast.group.MemberGroupMachine$GroupRow",
-                            "io.holdfast.group.GroupMember",
-                            "io.holdfast.group.MemberGroupMachine$EmptyRow")),
+                            "io.holdfast.membergroup.MemberGroupMachine$Head",
+                            "io.holdfast.membergroup.MemberGroupMachine$GroupRow",
+                            "io.holdfast.membergroup.GroupMember",
+                            "io.holdfast.membergroup.MemberGroupMachine$EmptyRow")),
             Map.entry(
                     "queue",
                     List.of(
@@ -99,7 +99,7 @@ final class WireTypes {
                             "io.holdfast.queue.shard.ShardSnapshot$GroupInLine",
                             "io.holdfast.queue.shard.ShardSnapshot$Block",
                             "io.holdfast.queue.ScheduleRow")),
-            Map.entry("key", List.of("io.holdfast.apikey.ApiKeyView")),
+            Map.entry("key", List.of("io.holdfast.security.apikey.ApiKeyView")),
             Map.entry(
                     "roster",
                     List.of(

@@ -4,7 +4,7 @@ import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheName;
 import io.holdfast.cache.access.CountersByCache;
 import io.holdfast.cache.access.ReadResult;
-import io.holdfast.cluster.LoadSurvey;
+import io.holdfast.cluster.load.LoadSurvey;
 import io.holdfast.core.ResourceCounter;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -10,7 +10,7 @@ import io.holdfast.cache.service.ValueCompression;
 import io.holdfast.web.JsonMergePatch;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestMemory;
-import io.holdfast.web.routing.StoredJson;
+import io.holdfast.web.json.StoredJson;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;

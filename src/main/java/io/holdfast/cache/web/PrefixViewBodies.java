@@ -4,7 +4,7 @@ import io.holdfast.cache.CacheQueryResult.PrefixEntry;
 import io.holdfast.cache.service.PrefixView;
 import io.holdfast.cache.service.ValueCompression;
 import io.holdfast.web.RequestMemory;
-import io.holdfast.web.routing.ResponseContent;
+import io.holdfast.web.json.ResponseContent;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import org.springframework.stereotype.Component;

@@ -2,8 +2,8 @@ package io.holdfast.cache.web;
 
 import io.holdfast.cache.access.ReadConsistency;
 import io.holdfast.cache.service.ReadOptions;
+import io.holdfast.web.PollTimeout;
 import io.holdfast.web.routing.DisconnectDetection;
-import io.holdfast.web.routing.PollTimeout;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.regex.Pattern;

@@ -13,9 +13,9 @@ import io.holdfast.lock.LockCommand.Cancel;
 import io.holdfast.lock.LockCommand.Convert;
 import io.holdfast.lock.LockMode;
 import io.holdfast.lock.LockResult.Converted;
-import io.holdfast.web.routing.GrantClaims;
 import io.holdfast.web.routing.GrantWait;
-import io.holdfast.web.routing.TicketReplies;
+import io.holdfast.web.ticket.GrantClaims;
+import io.holdfast.web.ticket.TicketReplies;
 import org.jspecify.annotations.Nullable;
 
 /**

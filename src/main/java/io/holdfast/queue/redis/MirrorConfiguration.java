@@ -2,7 +2,6 @@ package io.holdfast.queue.redis;
 
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.github.resilience4j.core.IntervalFunction;
-import io.holdfast.cluster.CircuitBreakers;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.DataGroups;
 import io.holdfast.cluster.FeatureLevel;
@@ -13,6 +12,7 @@ import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.concurrent.PeriodicWork;
 import io.holdfast.diagnosis.FindingSource;
 import io.holdfast.redis.RedisCalls;
+import io.holdfast.runtime.CircuitBreakers;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;

@@ -5,7 +5,7 @@ import io.holdfast.queue.service.Envelope;
 import io.holdfast.queue.service.OutgoingMessage;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
-import io.holdfast.web.routing.OpaqueJson;
+import io.holdfast.web.json.OpaqueJson;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;

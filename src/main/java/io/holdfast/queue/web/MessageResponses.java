@@ -11,7 +11,7 @@ import io.holdfast.queue.service.MessageSettler;
 import io.holdfast.queue.service.ReceivedMessage;
 import io.holdfast.web.Problem;
 import io.holdfast.web.RequestInput;
-import io.holdfast.web.routing.StoredJson;
+import io.holdfast.web.json.StoredJson;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

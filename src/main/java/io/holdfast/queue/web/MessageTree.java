@@ -1,6 +1,6 @@
 package io.holdfast.queue.web;
 
-import io.holdfast.web.routing.OpaqueJson;
+import io.holdfast.web.json.OpaqueJson;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JsonNode;

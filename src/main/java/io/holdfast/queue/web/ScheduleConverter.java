@@ -9,7 +9,7 @@ import io.holdfast.queue.service.Envelope;
 import io.holdfast.queue.service.ScheduleOperations;
 import io.holdfast.web.Caller;
 import io.holdfast.web.RequestInput;
-import io.holdfast.web.routing.StoredJson;
+import io.holdfast.web.json.StoredJson;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;

@@ -9,7 +9,7 @@ import io.holdfast.queue.service.MessageSettler.Decision;
 import io.holdfast.web.Durations;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
-import io.holdfast.web.routing.JsonInput;
+import io.holdfast.web.json.JsonInput;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.ArrayList;
 import java.util.List;

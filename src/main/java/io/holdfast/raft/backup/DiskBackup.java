@@ -1,13 +1,13 @@
 package io.holdfast.raft.backup;
 
-import io.holdfast.backup.ArchiveDescription;
-import io.holdfast.backup.ArchiveWriter;
+import io.holdfast.archive.ArchiveDescription;
+import io.holdfast.archive.ArchiveWriter;
 import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.core.Primitive;
+import io.holdfast.disk.AtomicFile;
+import io.holdfast.disk.Identity;
+import io.holdfast.disk.SnapshotCopy;
 import io.holdfast.raft.group.LocalGroups;
-import io.holdfast.store.AtomicFile;
-import io.holdfast.store.Identity;
-import io.holdfast.store.SnapshotCopy;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

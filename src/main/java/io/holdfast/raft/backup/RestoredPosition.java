@@ -1,8 +1,8 @@
 package io.holdfast.raft.backup;
 
+import io.holdfast.disk.SnapshotHeader;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.session.SessionLimits;
-import io.holdfast.store.SnapshotHeader;
 
 /**
  * The starting position of a restored cluster's groups. It must exceed every log index and sequence number issued by

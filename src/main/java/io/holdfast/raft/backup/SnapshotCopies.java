@@ -2,11 +2,11 @@ package io.holdfast.raft.backup;
 
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.core.Payload;
+import io.holdfast.disk.SnapshotCopy;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.log.ReplicaStateMachine;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
-import io.holdfast.store.SnapshotCopy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 package io.holdfast.raft.group;
 
 import io.holdfast.cluster.ClusterNode;
-import io.holdfast.cluster.PeerNames;
 import io.holdfast.cluster.TrustLevel.Duty;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerRequest.AskLeaderLoss;
@@ -9,6 +8,7 @@ import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerResponse.LeaderLoss;
 import io.holdfast.raft.peer.RoundTrips;
 import io.holdfast.raft.transport.PeerAddress;
+import io.holdfast.runtime.PeerNames;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;

@@ -2,7 +2,6 @@ package io.holdfast.raft.group;
 
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.ClusterNode;
-import io.holdfast.cluster.GroupMeter;
 import io.holdfast.cluster.LeaderResponder;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.NodeRuntime;
@@ -11,6 +10,7 @@ import io.holdfast.cluster.ProposalGate;
 import io.holdfast.cluster.TermConfirmation;
 import io.holdfast.cluster.TrustLevel;
 import io.holdfast.cluster.TrustLevel.Duty;
+import io.holdfast.cluster.load.GroupMeter;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
 import io.holdfast.raft.config.ConsensusProperties;

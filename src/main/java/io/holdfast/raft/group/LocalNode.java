@@ -1,7 +1,7 @@
 package io.holdfast.raft.group;
 
+import io.holdfast.disk.Identity;
 import io.holdfast.raft.ratis.RatisServer;
-import io.holdfast.store.Identity;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;

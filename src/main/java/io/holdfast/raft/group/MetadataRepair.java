@@ -1,6 +1,6 @@
 package io.holdfast.raft.group;
 
-import io.holdfast.store.EmptiedFileRepair;
+import io.holdfast.disk.EmptiedFileRepair;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package io.holdfast.raft.group;
 
-import io.holdfast.cluster.GroupRates;
-import io.holdfast.cluster.LoadReport;
-import io.holdfast.cluster.LoadReport.Absence;
-import io.holdfast.cluster.LoadReport.GroupLoad;
-import io.holdfast.cluster.LoadSurvey;
-import io.holdfast.cluster.LoadWindow;
-import io.holdfast.cluster.NodeLoad;
+import io.holdfast.cluster.load.GroupRates;
+import io.holdfast.cluster.load.LoadReport;
+import io.holdfast.cluster.load.LoadReport.Absence;
+import io.holdfast.cluster.load.LoadReport.GroupLoad;
+import io.holdfast.cluster.load.LoadSurvey;
+import io.holdfast.cluster.load.LoadWindow;
+import io.holdfast.cluster.load.NodeLoad;
 import io.holdfast.core.ResourceCounter;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;

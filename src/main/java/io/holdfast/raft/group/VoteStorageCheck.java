@@ -1,6 +1,6 @@
 package io.holdfast.raft.group;
 
-import io.holdfast.store.RecoveryAdvice;
+import io.holdfast.disk.RecoveryAdvice;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

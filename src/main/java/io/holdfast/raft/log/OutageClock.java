@@ -1,6 +1,6 @@
 package io.holdfast.raft.log;
 
-import io.holdfast.store.AtomicFile;
+import io.holdfast.disk.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package io.holdfast.raft.log;
 
 import io.holdfast.cluster.ClusterException;
-import io.holdfast.cluster.GroupMeter;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.cluster.OverloadedException;
 import io.holdfast.cluster.ProposalGate;
+import io.holdfast.cluster.load.GroupMeter;
 import io.holdfast.concurrent.PlatformThreads;
 import io.holdfast.concurrent.Saturation;
 import io.holdfast.core.FeatureBound;

@@ -2,6 +2,8 @@ package io.holdfast.raft.log;
 
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.concurrent.PlatformThreads;
+import io.holdfast.disk.DurableIndex;
+import io.holdfast.disk.LogFiles;
 import io.holdfast.raft.config.ConsensusProperties;
 import io.holdfast.raft.storage.BackgroundSnapshots;
 import io.holdfast.raft.storage.LogBudget;
@@ -11,8 +13,6 @@ import io.holdfast.raft.storage.SnapshotTrigger;
 import io.holdfast.raft.storage.SyncTimer;
 import io.holdfast.replica.EntryOutcome;
 import io.holdfast.replica.LogEntry;
-import io.holdfast.store.DurableIndex;
-import io.holdfast.store.LogFiles;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
 import java.io.UncheckedIOException;

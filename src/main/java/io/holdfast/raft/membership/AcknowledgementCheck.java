@@ -2,6 +2,7 @@ package io.holdfast.raft.membership;
 
 import static io.holdfast.raft.peer.PeerClients.expect;
 
+import io.holdfast.disk.Identity;
 import io.holdfast.nodes.NodeRecord;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
@@ -12,7 +13,6 @@ import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerResponse.Acknowledged;
 import io.holdfast.raft.peer.PeerResponse.Acknowledgement;
-import io.holdfast.store.Identity;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package io.holdfast.raft.membership;
 
 import io.holdfast.concurrent.PeriodicWork;
+import io.holdfast.disk.AtomicFile;
+import io.holdfast.disk.Identity;
 import io.holdfast.raft.peer.PeerDirectory;
-import io.holdfast.store.AtomicFile;
-import io.holdfast.store.Identity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.holdfast.raft.membership;
 
+import io.holdfast.disk.AtomicFile;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.transport.PeerAddress;
-import io.holdfast.store.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

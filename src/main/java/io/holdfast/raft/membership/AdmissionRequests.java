@@ -2,13 +2,13 @@ package io.holdfast.raft.membership;
 
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.PeerState;
+import io.holdfast.disk.Identity;
 import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
-import io.holdfast.store.Identity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.holdfast.raft.membership;
 
 import io.holdfast.cluster.ClusterNode;
+import io.holdfast.disk.Identity;
 import io.holdfast.nodes.NodeRecord;
 import io.holdfast.raft.peer.PeerResponse.Introduction;
 import io.holdfast.raft.storage.RestoreMark;
-import io.holdfast.store.Identity;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.holdfast.raft.membership;
 
+import io.holdfast.disk.Identity;
 import io.holdfast.nodes.NodeRecord;
 import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.group.NodeSetup;
@@ -10,7 +11,6 @@ import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerResponse.Introduction;
 import io.holdfast.raft.storage.RestoreMark;
-import io.holdfast.store.Identity;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Collection;

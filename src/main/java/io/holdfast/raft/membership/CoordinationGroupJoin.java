@@ -1,11 +1,11 @@
 package io.holdfast.raft.membership;
 
+import io.holdfast.disk.Identity;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest.Part;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.ratis.RatisServer;
-import io.holdfast.store.Identity;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;

@@ -1,5 +1,6 @@
 package io.holdfast.raft.membership;
 
+import io.holdfast.disk.Identity;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
@@ -10,7 +11,6 @@ import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerResponse.Admission;
 import io.holdfast.raft.peer.PeerResponse.Stage;
 import io.holdfast.raft.ratis.RatisServer;
-import io.holdfast.store.Identity;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;

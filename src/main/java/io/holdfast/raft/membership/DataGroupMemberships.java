@@ -1,8 +1,8 @@
 package io.holdfast.raft.membership;
 
+import io.holdfast.disk.Identity;
 import io.holdfast.raft.group.LocalGroups.Prepared;
 import io.holdfast.raft.ratis.RatisServer;
-import io.holdfast.store.Identity;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;

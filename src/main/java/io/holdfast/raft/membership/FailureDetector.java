@@ -1,11 +1,11 @@
 package io.holdfast.raft.membership;
 
 import io.holdfast.cluster.ClusterNode;
-import io.holdfast.cluster.ConnectionErrors;
 import io.holdfast.cluster.PeerState;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.runtime.ConnectionErrors;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -2,6 +2,7 @@ package io.holdfast.raft.membership;
 
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.core.FeatureBound;
+import io.holdfast.disk.Identity;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
@@ -14,7 +15,6 @@ import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
-import io.holdfast.store.Identity;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;

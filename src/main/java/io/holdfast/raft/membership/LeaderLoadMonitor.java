@@ -1,7 +1,7 @@
 package io.holdfast.raft.membership;
 
 import io.holdfast.cluster.ClusterException;
-import io.holdfast.cluster.GroupRates;
+import io.holdfast.cluster.load.GroupRates;
 import io.holdfast.core.FeatureMissingException;
 import io.holdfast.nodes.NodeCommand.PreferLeader;
 import io.holdfast.nodes.NodeResult;

@@ -1,6 +1,7 @@
 package io.holdfast.raft.membership;
 
 import io.holdfast.cluster.ClusterException;
+import io.holdfast.disk.Identity;
 import io.holdfast.nodes.NodeCommand.Locate;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.NodeRegistry;
@@ -8,7 +9,6 @@ import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
-import io.holdfast.store.Identity;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;

@@ -14,7 +14,7 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
  * A request or response inside a message of a stream: the number of the request, the short id of the sender's cluster,
  * the length, and the bytes.
  *
- * @param cluster the {@link io.holdfast.store.Identity#clusterMark short id} of the requesting node's cluster; 0 if it
+ * @param cluster the {@link io.holdfast.disk.Identity#clusterMark short id} of the requesting node's cluster; 0 if it
  *     belongs to none yet, and in responses
  * @param bytes empty in a response if the node has no answer
  */

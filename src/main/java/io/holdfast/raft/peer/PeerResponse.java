@@ -1,14 +1,14 @@
 package io.holdfast.raft.peer;
 
 import io.holdfast.cluster.NodeFigures;
-import io.holdfast.cluster.NodeLoad;
 import io.holdfast.cluster.ReplicaVerification;
+import io.holdfast.cluster.load.NodeLoad;
 import io.holdfast.core.Payload;
 import io.holdfast.core.RemoteQueryResult;
 import io.holdfast.core.Result;
+import io.holdfast.disk.StoreFile;
 import io.holdfast.nodes.NodeRecord;
 import io.holdfast.raft.storage.DiskSpace;
-import io.holdfast.store.StoreFile;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 package io.holdfast.raft.peer;
 
-import io.holdfast.cluster.BuildCommit;
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.NodeFigures;
 import io.holdfast.cluster.NodeSurvey;
 import io.holdfast.cluster.NodeSurvey.Reply.Answered;
 import io.holdfast.cluster.NodeSurvey.Reply.NoAnswer;
 import io.holdfast.core.FeatureBound;
+import io.holdfast.runtime.BuildCommit;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;

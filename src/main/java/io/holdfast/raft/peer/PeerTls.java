@@ -6,7 +6,7 @@ import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.transport.PeerAddress;
 import io.holdfast.raft.transport.PeerChannel;
-import io.holdfast.tls.NodeCertificates;
+import io.holdfast.security.tls.NodeCertificates;
 import java.net.Socket;
 import java.util.List;
 import java.util.function.Supplier;

@@ -3,7 +3,7 @@ package io.holdfast.raft.peer;
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.core.FeatureBound;
-import io.holdfast.store.AtomicFile;
+import io.holdfast.disk.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

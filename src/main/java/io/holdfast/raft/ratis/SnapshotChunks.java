@@ -1,6 +1,6 @@
 package io.holdfast.raft.ratis;
 
-import io.holdfast.store.SnapshotCleanup;
+import io.holdfast.disk.SnapshotCleanup;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,10 +1,10 @@
 package io.holdfast.raft.storage;
 
 import io.holdfast.concurrent.PlatformThreads;
+import io.holdfast.disk.RocksStorage;
+import io.holdfast.disk.StoreFile;
+import io.holdfast.disk.StoreFiles;
 import io.holdfast.replica.Replica;
-import io.holdfast.store.RocksStorage;
-import io.holdfast.store.StoreFile;
-import io.holdfast.store.StoreFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

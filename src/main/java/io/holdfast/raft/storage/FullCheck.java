@@ -1,6 +1,6 @@
 package io.holdfast.raft.storage;
 
-import io.holdfast.store.StoreView;
+import io.holdfast.disk.StoreView;
 import io.holdfast.wire.Codec;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;

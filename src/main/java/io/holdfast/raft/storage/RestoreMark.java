@@ -1,6 +1,6 @@
 package io.holdfast.raft.storage;
 
-import io.holdfast.store.Identity;
+import io.holdfast.disk.Identity;
 import java.util.Collection;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.holdfast.raft.storage;
 
 import io.holdfast.core.FeatureBound;
+import io.holdfast.disk.SnapshotHeader;
 import io.holdfast.replica.RequestOutcome;
-import io.holdfast.store.SnapshotHeader;
 import io.holdfast.wire.Codec;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;

@@ -1,8 +1,8 @@
 package io.holdfast.raft.storage;
 
 import io.holdfast.core.Primitive;
-import io.holdfast.store.StoreDirectory;
-import io.holdfast.store.StoreMemory;
+import io.holdfast.disk.StoreDirectory;
+import io.holdfast.disk.StoreMemory;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;

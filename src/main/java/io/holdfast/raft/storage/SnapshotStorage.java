@@ -1,7 +1,7 @@
 package io.holdfast.raft.storage;
 
-import io.holdfast.store.SnapshotCleanup;
-import io.holdfast.store.StoreFiles;
+import io.holdfast.disk.SnapshotCleanup;
+import io.holdfast.disk.StoreFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

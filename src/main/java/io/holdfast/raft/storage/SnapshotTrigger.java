@@ -1,7 +1,7 @@
 package io.holdfast.raft.storage;
 
-import io.holdfast.store.RocksStorage;
-import io.holdfast.store.StoreFiles;
+import io.holdfast.disk.RocksStorage;
+import io.holdfast.disk.StoreFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.holdfast.raft.transport;
 
 import io.holdfast.concurrent.PlatformThreads;
-import io.holdfast.tls.NodeCertificates;
+import io.holdfast.security.tls.NodeCertificates;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.ArrayDeque;

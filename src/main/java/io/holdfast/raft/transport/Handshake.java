@@ -2,8 +2,8 @@ package io.holdfast.raft.transport;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.holdfast.cluster.PeerNames;
-import io.holdfast.tls.NodeCertificates;
+import io.holdfast.runtime.PeerNames;
+import io.holdfast.security.tls.NodeCertificates;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

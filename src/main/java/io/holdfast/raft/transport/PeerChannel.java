@@ -1,6 +1,6 @@
 package io.holdfast.raft.transport;
 
-import io.holdfast.tls.NodeCertificates;
+import io.holdfast.security.tls.NodeCertificates;
 import java.net.Socket;
 import java.util.function.Supplier;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;

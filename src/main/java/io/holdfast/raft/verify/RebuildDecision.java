@@ -1,6 +1,7 @@
 package io.holdfast.raft.verify;
 
 import io.holdfast.cluster.ReplicaVerification.NodeReport;
+import io.holdfast.disk.Quarantine;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
@@ -8,7 +9,6 @@ import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
-import io.holdfast.store.Quarantine;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;

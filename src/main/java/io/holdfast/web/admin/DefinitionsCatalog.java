@@ -13,7 +13,7 @@ import io.holdfast.web.SettingsJson;
 import io.holdfast.web.admin.DefinitionsPlan.Action;
 import io.holdfast.web.admin.DefinitionsPlan.Change;
 import io.holdfast.web.admin.DefinitionsPlan.Difference;
-import io.holdfast.web.routing.JsonInput;
+import io.holdfast.web.json.JsonInput;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.holdfast.web.admin;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.holdfast.web.routing.JsonInput;
+import io.holdfast.web.json.JsonInput;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

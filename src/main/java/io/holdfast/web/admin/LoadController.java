@@ -1,6 +1,6 @@
 package io.holdfast.web.admin;
 
-import io.holdfast.cluster.LoadSurvey;
+import io.holdfast.cluster.load.LoadSurvey;
 import io.holdfast.web.Api;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;

@@ -1,7 +1,7 @@
 package io.holdfast.web.admin;
 
-import io.holdfast.cluster.LoadReport;
-import io.holdfast.cluster.NodeLoad.Resource;
+import io.holdfast.cluster.load.LoadReport;
+import io.holdfast.cluster.load.NodeLoad.Resource;
 import io.holdfast.core.ResourceCounter.Kind;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;

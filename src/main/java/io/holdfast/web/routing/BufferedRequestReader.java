@@ -3,6 +3,7 @@ package io.holdfast.web.routing;
 import io.holdfast.core.Guard;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.web.Api;
+import io.holdfast.web.BufferedRequest;
 import io.holdfast.web.Caller;
 import io.holdfast.web.DefinitionKind;
 import io.holdfast.web.HeaderText;

@@ -11,6 +11,7 @@ import io.holdfast.core.Rejection;
 import io.holdfast.core.Request;
 import io.holdfast.core.Result;
 import io.holdfast.web.BatchAccount;
+import io.holdfast.web.BufferedRequest;
 import io.holdfast.web.CapacityProblems;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;

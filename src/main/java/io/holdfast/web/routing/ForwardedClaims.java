@@ -1,5 +1,6 @@
 package io.holdfast.web.routing;
 
+import io.holdfast.web.BufferedRequest;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,7 @@ package io.holdfast.web.routing;
 
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.web.Api;
+import io.holdfast.web.BufferedRequest;
 import io.holdfast.web.Caller;
 import io.holdfast.web.HeaderText;
 import io.holdfast.web.PathPrefix;

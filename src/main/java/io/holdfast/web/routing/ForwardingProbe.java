@@ -1,12 +1,12 @@
 package io.holdfast.web.routing;
 
 import io.holdfast.cluster.ClusterNode;
-import io.holdfast.cluster.ConnectionErrors;
 import io.holdfast.cluster.NodeProbe;
-import io.holdfast.cluster.PeerNames;
 import io.holdfast.cluster.Symptom;
 import io.holdfast.cluster.Symptom.Cause;
 import io.holdfast.core.Access;
+import io.holdfast.runtime.ConnectionErrors;
+import io.holdfast.runtime.PeerNames;
 import io.holdfast.web.Api;
 import io.holdfast.web.Caller;
 import io.holdfast.web.PathPrefix;

@@ -3,6 +3,7 @@ package io.holdfast.web.routing;
 import io.holdfast.core.Rejection;
 import io.holdfast.core.Result;
 import io.holdfast.web.Api;
+import io.holdfast.web.BufferedRequest;
 import io.holdfast.web.Caller;
 import io.holdfast.web.CapacityProblems;
 import io.holdfast.web.Problem;

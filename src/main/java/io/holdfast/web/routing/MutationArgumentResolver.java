@@ -2,7 +2,9 @@ package io.holdfast.web.routing;
 
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.FeatureLevel;
+import io.holdfast.web.BufferedRequest;
 import io.holdfast.web.RandomIds;
+import io.holdfast.web.json.JsonInput;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.InstantSource;
 import java.util.List;

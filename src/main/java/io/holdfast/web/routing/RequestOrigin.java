@@ -1,7 +1,9 @@
 package io.holdfast.web.routing;
 
 import io.holdfast.web.Api;
+import io.holdfast.web.BufferedRequest;
 import io.holdfast.web.ProblemException;
+import io.holdfast.web.ticket.GrantClaims;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;

@@ -3,6 +3,7 @@ package io.holdfast.web.routing;
 import io.holdfast.web.Api;
 import io.holdfast.web.CheckedHeaders;
 import io.holdfast.web.ProblemException;
+import io.holdfast.web.load.LoadLimit;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;

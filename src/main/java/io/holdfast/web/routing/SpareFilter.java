@@ -4,6 +4,7 @@ import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.PeerState;
 import io.holdfast.web.Api;
 import io.holdfast.web.ProblemException;
+import io.holdfast.web.load.LoadLimit;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;

@@ -1,11 +1,11 @@
 package io.holdfast.web.server;
 
 import io.holdfast.web.Api;
+import io.holdfast.web.BufferedRequest;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.QueryParameter;
 import io.holdfast.web.RequestInput;
-import io.holdfast.web.routing.BufferedRequest;
-import io.holdfast.web.routing.JsonInput;
+import io.holdfast.web.json.JsonInput;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.holdfast.web.server;
 
-import io.holdfast.web.routing.JsonInput;
+import io.holdfast.web.json.JsonInput;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

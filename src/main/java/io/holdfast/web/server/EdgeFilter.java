@@ -4,7 +4,7 @@ import io.holdfast.web.Api;
 import io.holdfast.web.PathPrefix;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemWriter;
-import io.holdfast.web.routing.LoadLimit;
+import io.holdfast.web.load.LoadLimit;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;

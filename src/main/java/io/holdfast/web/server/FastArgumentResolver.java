@@ -1,8 +1,8 @@
 package io.holdfast.web.server;
 
+import io.holdfast.web.BufferedRequest;
 import io.holdfast.web.QueryParameter;
-import io.holdfast.web.routing.BufferedRequest;
-import io.holdfast.web.routing.JsonInput;
+import io.holdfast.web.json.JsonInput;
 import java.lang.reflect.Constructor;
 import java.util.List;
 import java.util.Map;

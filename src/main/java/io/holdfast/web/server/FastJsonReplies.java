@@ -1,9 +1,9 @@
 package io.holdfast.web.server;
 
+import io.holdfast.web.BufferedRequest;
 import io.holdfast.web.RefusalException;
 import io.holdfast.web.RequestMemory;
-import io.holdfast.web.routing.BufferedRequest;
-import io.holdfast.web.routing.ResponseContent;
+import io.holdfast.web.json.ResponseContent;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;

@@ -4,7 +4,6 @@ import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.RequestOutcomes;
 import io.holdfast.web.ProxyHeaders;
 import io.holdfast.web.routing.DisconnectDetection;
-import io.holdfast.web.routing.HttpProtocol;
 import java.util.stream.Stream;
 import org.apache.catalina.Context;
 import org.apache.catalina.Engine;

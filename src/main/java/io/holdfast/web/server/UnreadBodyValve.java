@@ -1,6 +1,6 @@
 package io.holdfast.web.server;
 
-import io.holdfast.web.routing.LoadLimit;
+import io.holdfast.web.load.LoadLimit;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
 import org.apache.catalina.connector.Request;

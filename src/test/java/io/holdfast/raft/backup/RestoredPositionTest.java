@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.core.FeatureBound;
+import io.holdfast.disk.SnapshotFile;
+import io.holdfast.disk.SnapshotHeader;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.storage.RestoreMark;
-import io.holdfast.store.SnapshotFile;
-import io.holdfast.store.SnapshotHeader;
 import java.time.Instant;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

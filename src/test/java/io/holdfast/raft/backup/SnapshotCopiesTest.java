@@ -6,11 +6,11 @@ import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import io.holdfast.disk.SnapshotCopy;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.log.ReplicaStateMachine;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
-import io.holdfast.store.SnapshotCopy;
 import io.holdfast.testing.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.holdfast.raft.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.store.Identity;
+import io.holdfast.disk.Identity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

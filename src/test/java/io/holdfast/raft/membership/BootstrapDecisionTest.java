@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import io.holdfast.cluster.ClusterNode;
+import io.holdfast.disk.Identity;
 import io.holdfast.nodes.NodeCommand.Enlist;
 import io.holdfast.nodes.NodeRecord;
 import io.holdfast.nodes.NodeRecord.Status;
 import io.holdfast.raft.membership.BootstrapDecision.Verdict;
 import io.holdfast.raft.peer.PeerResponse.Introduction;
-import io.holdfast.store.Identity;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

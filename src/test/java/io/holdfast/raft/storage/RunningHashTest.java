@@ -3,10 +3,10 @@ package io.holdfast.raft.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.FeatureBound;
+import io.holdfast.disk.SnapshotFile;
+import io.holdfast.disk.SnapshotHeader;
 import io.holdfast.replica.RequestOutcome;
 import io.holdfast.session.SessionResult;
-import io.holdfast.store.SnapshotFile;
-import io.holdfast.store.SnapshotHeader;
 import io.holdfast.wire.Codec;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.holdfast.security.tls.NodeCertificates;
 import io.holdfast.testing.Authority;
 import io.holdfast.testing.BlackHoleSocket;
 import io.holdfast.testing.Ports;
 import io.holdfast.testing.Slow;
-import io.holdfast.tls.NodeCertificates;
 import java.io.ByteArrayInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

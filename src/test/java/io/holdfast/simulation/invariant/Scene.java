@@ -2,8 +2,8 @@ package io.holdfast.simulation.invariant;
 
 import io.holdfast.core.SessionId;
 import io.holdfast.election.ElectionView;
-import io.holdfast.group.MemberGroupView;
 import io.holdfast.lock.LockView;
+import io.holdfast.membergroup.MemberGroupView;
 import io.holdfast.semaphore.SemaphoreView;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package io.holdfast.simulation.invariant;
 
-import io.holdfast.group.MemberGroupView;
+import io.holdfast.membergroup.MemberGroupView;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;

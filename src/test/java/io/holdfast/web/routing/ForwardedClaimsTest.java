@@ -11,6 +11,7 @@ import io.holdfast.web.FakeLeader;
 import io.holdfast.web.Http;
 import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.RawClient;
+import io.holdfast.web.load.LoadLimit;
 import java.io.IOException;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;

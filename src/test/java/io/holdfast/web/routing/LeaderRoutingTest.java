@@ -15,6 +15,7 @@ import io.holdfast.web.FakeLeader;
 import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.ProblemWriter;
 import io.holdfast.web.RandomIds;
+import io.holdfast.web.load.LoadLimit;
 import io.holdfast.web.routing.EdgeProperties.Mode;
 import io.holdfast.web.server.ConnectionDraining;
 import io.holdfast.web.server.EdgeFilter;

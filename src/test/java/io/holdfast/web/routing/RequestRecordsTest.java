@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestMemory;
+import io.holdfast.web.json.JsonInput;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;

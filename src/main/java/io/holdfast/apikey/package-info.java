@@ -1,5 +1,0 @@
-/** API keys: the hash of each secret, the principal it authenticates, and the principal's access. */
-@NullMarked
-package io.holdfast.apikey;
-
-import org.jspecify.annotations.NullMarked;

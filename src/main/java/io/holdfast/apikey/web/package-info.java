@@ -1,5 +1,0 @@
-/** The HTTP API of keys, the authentication of requests by key, and the creation of the first key. */
-@NullMarked
-package io.holdfast.apikey.web;
-
-import org.jspecify.annotations.NullMarked;

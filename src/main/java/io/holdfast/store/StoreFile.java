@@ -1,4 +1,0 @@
-package io.holdfast.store;
-
-/** Name and size of a database file that belongs to a snapshot. A snapshot is complete only with all of them. */
-public record StoreFile(String name, long bytes) {}

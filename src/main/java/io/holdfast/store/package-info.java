@@ -1,8 +1,0 @@
-/**
- * Durable files: snapshots, the databases of large state, the acknowledged log index, the node's identity, and the
- * check and repair of the Raft log.
- */
-@NullMarked
-package io.holdfast.store;
-
-import org.jspecify.annotations.NullMarked;

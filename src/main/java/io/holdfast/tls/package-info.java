@@ -1,5 +1,0 @@
-/** Mutual TLS between nodes, with certificates that are reloaded when their files change. */
-@NullMarked
-package io.holdfast.tls;
-
-import org.jspecify.annotations.NullMarked;
