@@ -246,7 +246,7 @@ public final class ClusterFindings {
                             .formatted(moves.size(), view.groups().size() - 1),
                     "Wait until they have moved before you add, remove or stop a node."));
         }
-        view.allotments().forEach((group, assigned) -> {
+        view.assignments().forEach((group, assigned) -> {
             var awaited = assigned.stream()
                     .filter(node -> !view.membersOrAssigned(group).contains(node))
                     .toList();

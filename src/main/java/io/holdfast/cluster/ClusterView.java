@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param clusterId generated when the cluster was formed; empty until this node has joined
  * @param groups the Raft groups that this node is a member of; the coordination group comes first
  * @param nodes all known nodes, ordered by name
- * @param allotments the nodes that each data group is assigned to, by the group's name; a group that is not listed is
+ * @param assignments the nodes that each data group is assigned to, by the group's name; a group that is not listed is
  *     on all nodes
  */
 public record ClusterView(
@@ -21,7 +21,7 @@ public record ClusterView(
         String clusterId,
         List<RaftGroupView> groups,
         List<NodeStatus> nodes,
-        Map<String, List<String>> allotments,
+        Map<String, List<String>> assignments,
         ClusterLayout layout) {
 
     private static final Set<MembershipState> SERVING_READS =
@@ -33,8 +33,8 @@ public record ClusterView(
             String clusterId,
             List<RaftGroupView> groups,
             List<NodeStatus> nodes,
-            Map<String, List<String>> allotments) {
-        this(node, clusterId, groups, nodes, allotments, ClusterLayout.UNIFORM);
+            Map<String, List<String>> assignments) {
+        this(node, clusterId, groups, nodes, assignments, ClusterLayout.UNIFORM);
     }
 
     /** A cluster in which every node has a replica of every group. */
@@ -93,7 +93,7 @@ public record ClusterView(
     /** The members of a group, or its assigned nodes if it has no replica here and no leader that reports them. */
     public List<String> membersOrAssigned(String group) {
         var members = members().getOrDefault(group, List.of());
-        return members.isEmpty() ? allotments.getOrDefault(group, members) : members;
+        return members.isEmpty() ? assignments.getOrDefault(group, members) : members;
     }
 
     /** The nodes that each data group will have after rebalancing; omits the groups that have them already. */

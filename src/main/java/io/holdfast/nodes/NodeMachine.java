@@ -209,7 +209,7 @@ public final class NodeMachine implements Machine<NodeCommand>, MetadataMachine 
     }
 
     /** The assignments of data groups to nodes, by group number; a group without one is on all nodes. */
-    public List<ReplicaAssignment> allotments() {
+    public List<ReplicaAssignment> assignments() {
         return List.copyOf(replicaAssignments.values());
     }
 

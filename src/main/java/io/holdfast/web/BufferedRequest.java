@@ -34,12 +34,12 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
     private int level = FeatureBound.RELEASED;
     private byte @Nullable [] canonicalBytes;
 
-    BufferedRequest(HttpServletRequest request, byte[] body, IdempotencyKey key, @Nullable Guard guard) {
+    public BufferedRequest(HttpServletRequest request, byte[] body, IdempotencyKey key, @Nullable Guard guard) {
         this(request, body, key, guard, false);
     }
 
     /** @param anywhere whether the node that received the request handles it, whichever node leads */
-    BufferedRequest(
+    public BufferedRequest(
             HttpServletRequest request, byte[] body, IdempotencyKey key, @Nullable Guard guard, boolean anywhere) {
         super(request);
         this.guard = guard;
@@ -48,16 +48,16 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
         this.anywhere = anywhere;
     }
 
-    IdempotencyKey key() {
+    public IdempotencyKey key() {
         return key;
     }
 
     /** Whether this node generated the idempotency key because the client sent none; it may then still be replaced. */
-    boolean hasGeneratedKey() {
+    public boolean hasGeneratedKey() {
         return getHeader(Api.IDEMPOTENCY_KEY) == null;
     }
 
-    void replaceKey(IdempotencyKey other) {
+    public void replaceKey(IdempotencyKey other) {
         if (!hasGeneratedKey()) {
             throw new IllegalStateException("cannot replace the client's idempotency key " + key.key());
         }
@@ -65,12 +65,12 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
     }
 
     /** Selects the rules for all commands of this request. */
-    void useFeatureLevel(int agreed) {
+    public void useFeatureLevel(int agreed) {
         level = agreed;
     }
 
     /** See {@link io.holdfast.core.Request#level}. */
-    int level() {
+    public int level() {
         return level;
     }
 
@@ -80,7 +80,7 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
 
     /** The fencing condition ({@code If-Fence}) that must hold when the request is applied; null if there is none. */
     @Nullable
-    Guard guard() {
+    public Guard guard() {
         return guard;
     }
 
@@ -89,22 +89,22 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
     }
 
     /** Path and query as received, still encoded. */
-    String target() {
+    public String target() {
         return PathPrefix.target(this);
     }
 
     /** The node that forwarded this; null if it came from a client. */
     @Nullable
-    String forwardedBy() {
+    public String forwardedBy() {
         return getHeader(Api.FORWARDED);
     }
 
-    Duration age() {
+    public Duration age() {
         return Duration.ofNanos(System.nanoTime() - startedNanos);
     }
 
     /** Sets the canonical form of the body, so that bodies with the same meaning have the same fingerprint. */
-    void fingerprintBy(Supplier<byte[]> canonical) {
+    public void fingerprintBy(Supplier<byte[]> canonical) {
         canonicalBody = canonical;
     }
 
@@ -113,7 +113,7 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
      *
      * @param more other parts of the request that matter, such as headers
      */
-    long fingerprint(String more) {
+    public long fingerprint(String more) {
         return fingerprint(more, hasTwoForms() ? canonical() : body);
     }
 
@@ -121,12 +121,12 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
      * Whether the body has a canonical form in addition to its raw bytes. Irrelevant under a generated key, because no
      * client retries such a request with different formatting.
      */
-    boolean hasTwoForms() {
+    public boolean hasTwoForms() {
         return canonicalBody != null && !key.isMinted();
     }
 
     /** The fingerprint over the raw bytes of the body, which data of feature level 1 has. */
-    long alternativeFingerprint(String more) {
+    public long alternativeFingerprint(String more) {
         return fingerprint(more, body);
     }
 
@@ -138,7 +138,7 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
     }
 
     /** A hash of the request with the given content in place of its body. */
-    long fingerprint(String more, byte[] content) {
+    public long fingerprint(String more, byte[] content) {
         var digest = DigestUtils.getSha256Digest();
         digest.update(getMethod().getBytes(StandardCharsets.ISO_8859_1));
         digest.update((byte) '\n');

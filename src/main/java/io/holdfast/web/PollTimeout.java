@@ -1,5 +1,7 @@
 package io.holdfast.web;
 
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
 import io.holdfast.web.routing.StreamRelay;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
@@ -14,7 +16,7 @@ import tools.jackson.core.json.JsonFactory;
 public final class PollTimeout {
 
     /** Why a request may be held. */
-    enum Hold {
+    public enum Hold {
         NONE,
         /** It asks for a lock, a permit, a leadership or a cache entry that is being loaded. Most are served at once. */
         ACQUISITION,
@@ -52,7 +54,7 @@ public final class PollTimeout {
     }
 
     /** How long this request may be held; zero unless it asks to wait. */
-    static Duration of(BufferedRequest bufferedRequest) {
+    public static Duration of(BufferedRequest bufferedRequest) {
         var wait = bufferedRequest.getMethod().equals("GET") ? Duration.ZERO : waitIn(bufferedRequest.body());
         return wait.isZero()
                 ? parameter(bufferedRequest, WAIT, Duration.ZERO)
@@ -60,12 +62,12 @@ public final class PollTimeout {
     }
 
     /** Whether this mutation is held for its whole {@code wait}. */
-    static boolean awaitsGrant(BufferedRequest bufferedRequest) {
+    public static boolean awaitsGrant(BufferedRequest bufferedRequest) {
         return bufferedRequest.getParameter(POLL) == null
                 && !waitIn(bufferedRequest.body()).isZero();
     }
 
-    static Hold holdOf(HttpServletRequest request) {
+    public static Hold holdOf(HttpServletRequest request) {
         var path = request.getServletPath();
         if (request instanceof BufferedRequest mutation) {
             if (!mutation.getMethod().equals("POST") || of(mutation).isZero()) {
@@ -73,7 +75,7 @@ public final class PollTimeout {
             }
             return path.endsWith("/receive") ? Hold.SUBSCRIPTION : Hold.ACQUISITION;
         }
-        if (!parameter(request, WAIT, Duration.ZERO).isZero() || StreamRelay.wantsStream(request)) {
+        if (!parameter(request, WAIT, Duration.ZERO).isZero() || wantsStream(request)) {
             return path.contains("/tickets/") ? Hold.ACQUISITION : Hold.SUBSCRIPTION;
         }
         boolean waitsForLoad =
@@ -107,5 +109,13 @@ public final class PollTimeout {
         } catch (JacksonException | ProblemException _) {
             return Duration.ZERO; // an invalid value is rejected later, when it is parsed
         }
+    }
+
+    /** Clients generated from the OpenAPI document accept all declared types, with JSON first. */
+    public static boolean wantsStream(HttpServletRequest request) {
+        var accept = request.getHeader(HttpHeaders.ACCEPT);
+        int stream = accept == null ? -1 : accept.indexOf(MediaType.TEXT_EVENT_STREAM_VALUE);
+        int json = accept == null ? -1 : accept.indexOf(MediaType.APPLICATION_JSON_VALUE);
+        return stream >= 0 && (json < 0 || stream < json);
     }
 }

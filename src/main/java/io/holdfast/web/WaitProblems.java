@@ -46,9 +46,9 @@ public final class WaitProblems {
     }
 
     /** A hint for a request that is blocked by a holder of the same owner name, which most often is the same client. */
-    public static String sameName(String asker, Stream<String> holders) {
-        return !asker.isEmpty() && holders.anyMatch(asker::equals)
-                ? "; if that " + asker
+    public static String sameName(String owner, Stream<String> holders) {
+        return !owner.isEmpty() && holders.anyMatch(owner::equals)
+                ? "; if that " + owner
                         + " is you, send the \"session\" that came with the grant: an owner is a name within a"
                         + " session"
                 : "";

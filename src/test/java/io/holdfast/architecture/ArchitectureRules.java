@@ -80,7 +80,7 @@ final class ArchitectureRules {
 
     /** Rule 3. */
     ArchRule packagesFormNoCycle() {
-        return slices().matching(packages.root() + ".(*)..")
+        return slices().assignedFrom(packages)
                 .should()
                 .beFreeOfCycles()
                 .allowEmptyShould(true);
@@ -91,7 +91,7 @@ final class ArchitectureRules {
         return classes().should(new NotKnowOtherPrimitives(packages)).allowEmptyShould(true);
     }
 
-    /** Rule 4. The log's messages are exempt, because the store checks the files that contain them. */
+    /** Rule 4. The log's messages are exempt, because the package disk checks the files that contain them. */
     ArchRule onlyRaftKnowsRatis() {
         return noClasses()
                 .that(resideOutsideOfPackages(packages.root() + ".raft.."))
@@ -107,8 +107,8 @@ final class ArchitectureRules {
     }
 
     /** Rule 4. */
-    ArchRule onlyStoreKnowsRocksDb() {
-        return onlyKnownTo(packages.root() + ".store..", "org.rocksdb..");
+    ArchRule onlyDiskKnowsRocksDb() {
+        return onlyKnownTo(packages.root() + ".disk..", "org.rocksdb..");
     }
 
     private static ArchRule onlyKnownTo(String those, String library) {
@@ -263,7 +263,7 @@ final class ArchitectureRules {
                 primitivesDoNotKnowOneAnother(),
                 onlyRaftKnowsRatis(),
                 onlyRedisKnowsSpringData(),
-                onlyStoreKnowsRocksDb(),
+                onlyDiskKnowsRocksDb(),
                 controllersArePackagePrivateAndInWeb(),
                 controllersHoldOnlyThePortAndTheirOwn(),
                 servicesUseNoHttpOrJsonLibrary(),

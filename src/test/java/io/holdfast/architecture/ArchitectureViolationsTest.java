@@ -61,7 +61,7 @@ class ArchitectureViolationsTest {
                     List.of("LockPrimitive.other()", "QueuePrimitive.name()", "KnowsTheLock.known()")),
             new Violation("Ratis", ArchitectureRules::onlyRaftKnowsRatis, List.of("KnowsLibraries.peer()")),
             new Violation("Spring Data", ArchitectureRules::onlyRedisKnowsSpringData, List.of("StringRedisTemplate")),
-            new Violation("RocksDB", ArchitectureRules::onlyStoreKnowsRocksDb, List.of("UsesRocksDb.open(")),
+            new Violation("RocksDB", ArchitectureRules::onlyDiskKnowsRocksDb, List.of("UsesRocksDb.open(")),
             new Violation(
                     "controllers",
                     ArchitectureRules::controllersArePackagePrivateAndInWeb,

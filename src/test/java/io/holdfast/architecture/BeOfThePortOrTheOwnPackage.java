@@ -26,7 +26,7 @@ final class BeOfThePortOrTheOwnPackage extends ArchCondition<JavaField> {
         boolean fine = field.getType().getAllInvolvedRawTypes().stream()
                 .filter(type -> !type.isEquivalentTo(List.class))
                 .map(packages::folder)
-                .allMatch(folder -> "cluster".equals(folder)
+                .allMatch(folder -> "cluster".equals(Packages.owner(String.valueOf(folder)))
                         || "web".equals(Packages.owner(String.valueOf(folder)))
                         || (Packages.owner(String.valueOf(own)) + ".service").equals(folder)
                         || Objects.equals(folder, own));

@@ -2,6 +2,8 @@ package io.holdfast.architecture;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * protocol}, which are pure; {@code access}, its own port; {@code coherence}, which connects that port to other nodes;
  * {@code service}, its application layer; {@code web}; and {@code redis}.
  */
-final class Packages {
+final class Packages implements SliceAssignment {
 
     /** The replica may depend on sessions, because commands run on their behalf. */
     static final String SESSION = "session";
@@ -44,7 +46,7 @@ final class Packages {
 
     /** The web packages that a primitive's HTTP API may import; {@code web.server} is not among them. */
     private static final Set<String> WEB_PARTS =
-            Set.of("web", "web.event", "web.history", "web.openapi", "web.routing");
+            Set.of("web", "web.event", "web.history", "web.json", "web.openapi", "web.routing", "web.ticket");
 
     /** The layers, lowest first. Each may import only those listed before it. */
     private static final List<String> RAFT_LAYERS = List.of(
@@ -63,7 +65,7 @@ final class Packages {
             "raft");
 
     private static final Set<String> BELOW_RAFT =
-            Set.of("core", SESSION, NODES, "replica", "wire", "store", "cluster", "placement", "tls", "backup");
+            Set.of("core", SESSION, NODES, "replica", "wire", "disk", "cluster", "placement", "security.tls", "archive");
 
     private static final Map<String, Set<String>> MAY_IMPORT = Map.ofEntries(
             Map.entry("", Set.of("cluster", "startup")),
@@ -74,7 +76,7 @@ final class Packages {
                             SESSION,
                             NODES,
                             "cluster",
-                            "store",
+                            "disk",
                             "raft.config",
                             "raft.transport",
                             "raft.peer",
@@ -84,22 +86,27 @@ final class Packages {
             Map.entry("replica", Set.of("core", SESSION)),
             Map.entry("wire", Set.of("core", SESSION, "replica")),
             Map.entry("files", Set.of()),
-            Map.entry("store", Set.of("core", "files")),
+            Map.entry("disk", Set.of("core", "files")),
             Map.entry("concurrent", Set.of()),
             Map.entry("diagnosis", Set.of("core")),
-            Map.entry("cluster", Set.of("core", "concurrent", "diagnosis", "files")),
+            Map.entry("runtime", Set.of()),
+            Map.entry("cluster", Set.of("core", "concurrent", "diagnosis", "files", "runtime")),
+            Map.entry("cluster.load", Set.of("core", "cluster")),
             Map.entry("placement", Set.of()),
-            Map.entry("tls", Set.of()),
+            Map.entry("security.tls", Set.of()),
             Map.entry("redis", Set.of()),
-            Map.entry("backup", Set.of()),
+            Map.entry("archive", Set.of()),
             Map.entry("web", Set.of("core", "cluster")),
-            Map.entry("web.routing", Set.of("core", "cluster", "web")),
-            Map.entry("web.event", Set.of("core", "cluster", "web", "web.routing")),
+            Map.entry("web.json", Set.of("core", "cluster", "web")),
+            Map.entry("web.load", Set.of("core", "cluster", "web")),
+            Map.entry("web.routing", Set.of("core", "cluster", "web", "web.json", "web.load")),
+            Map.entry("web.ticket", Set.of("core", "cluster", "web", "web.routing")),
+            Map.entry("web.event", Set.of("core", "cluster", "web", "web.routing", "web.ticket")),
             Map.entry("web.openapi", Set.of("web", "web.event", "web.routing")),
             Map.entry("web.history", Set.of("core", "cluster", "web", "web.openapi")),
             Map.entry("web.diagnosis", Set.of("core", "cluster", "web", "web.openapi")),
-            Map.entry("web.admin", Set.of("core", "cluster", "web", "web.openapi", "web.routing")),
-            Map.entry("web.server", Set.of("core", "cluster", "tls", "web", "web.event", "web.openapi", "web.routing")),
+            Map.entry("web.admin", Set.of("core", "cluster", "web", "web.json", "web.openapi", "web.routing")),
+            Map.entry("web.server", Set.of("core", "cluster", "security.tls", "web", "web.event", "web.json", "web.load", "web.openapi", "web.routing", "web.ticket")),
             Map.entry("security", Set.of("core", "cluster", "web", "web.routing")),
             Map.entry("actuator", Set.of("core", "cluster")));
 
@@ -119,6 +126,17 @@ final class Packages {
             }
         }
         primitives.remove("core");
+    }
+
+    @Override
+    public SliceIdentifier getIdentifierOf(JavaClass type) {
+        var folder = folder(type);
+        return folder == null || folder.isEmpty() ? SliceIdentifier.ignore() : SliceIdentifier.of(owner(folder));
+    }
+
+    @Override
+    public String getDescription() {
+        return "the packages below " + root;
     }
 
     String root() {
@@ -156,9 +174,9 @@ final class Packages {
                 && PURE_PARTS.contains(folder.substring(owner(folder).length()));
     }
 
-    /** Returns the name of the package directly below the root. */
+    /** Returns the name of the package directly below the root, or that of a subpackage of security, which stands alone. */
     static String owner(String folder) {
-        return folder.replaceFirst("\\..*", "");
+        return folder.replaceFirst("^((security\\.)?[^.]*).*", "$1");
     }
 
     /** Whether the class is in a package that no other package imports. */
@@ -177,7 +195,7 @@ final class Packages {
         var declared = declaredImports(folder);
         return declared == null || !declared.contains("cluster")
                 ? declared
-                : Stream.concat(declared.stream(), Stream.of("concurrent", "diagnosis", "files"))
+                : Stream.concat(declared.stream(), Stream.of("cluster.load", "concurrent", "diagnosis", "files", "runtime"))
                         .collect(Collectors.toSet());
     }
 

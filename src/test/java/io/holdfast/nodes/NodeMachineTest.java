@@ -100,7 +100,7 @@ class NodeMachineTest {
         assertThat(ask(new Allot(2, List.of("n2", "n1", "n2")))).isEqualTo(new NodeResult.Allotted(2));
         assertThat(ask(new Allot(0, List.of("n2")))).isEqualTo(new NodeResult.Allotted(0));
 
-        assertThat(machine.allotments())
+        assertThat(machine.assignments())
                 .containsExactly(
                         new ReplicaAssignment(0, List.of("n2"), sequence),
                         new ReplicaAssignment(2, List.of("n1", "n2"), sequence - 1));
@@ -125,7 +125,7 @@ class NodeMachineTest {
 
         assertThat(ask(new Allot(0, List.of("n1", "n2")))).isEqualTo(new Refused(Reason.UNKNOWN_NODE));
         assertThat(ask(new Allot(0, List.of("n1", "n9")))).isEqualTo(new Refused(Reason.UNKNOWN_NODE));
-        assertThat(machine.allotments()).isEmpty();
+        assertThat(machine.assignments()).isEmpty();
     }
 
     @Test
@@ -161,7 +161,7 @@ class NodeMachineTest {
         loaded.load(rows.source(), NodePrimitive.NODES.snapshotVersion());
 
         assertThat(loaded.list()).isEqualTo(machine.list());
-        assertThat(loaded.allotments()).isEqualTo(machine.allotments());
+        assertThat(loaded.assignments()).isEqualTo(machine.assignments());
         assertThat(loaded.version()).isEqualTo(machine.version());
     }
 
@@ -186,7 +186,7 @@ class NodeMachineTest {
 
         assertThat(loaded.topology())
                 .isEqualTo(new Topology(List.of(location), List.of("eu"), List.of(new PreferLeader(0, "n1"))));
-        assertThat(loaded.allotments()).isEqualTo(machine.allotments());
+        assertThat(loaded.assignments()).isEqualTo(machine.assignments());
         assertThat(loaded.list()).isEqualTo(machine.list());
     }
 
@@ -224,7 +224,7 @@ class NodeMachineTest {
         loaded.load(before.source(), 1);
 
         assertThat(loaded.list()).isEqualTo(machine.list());
-        assertThat(loaded.allotments()).isEmpty();
+        assertThat(loaded.assignments()).isEmpty();
         assertThat(loaded.version()).isEqualTo(machine.version());
     }
 
@@ -249,7 +249,7 @@ class NodeMachineTest {
                 var command = anything(random, step);
                 var before = tried.list();
                 tried.apply(new Stamp(step, step), command);
-                if (command instanceof Allot allot && tried.allotments().contains(made(allot, step))) {
+                if (command instanceof Allot allot && tried.assignments().contains(made(allot, step))) {
                     assertThat(allot.nodes())
                             .as("INV-4, seed %d", seed)
                             .allSatisfy(node ->

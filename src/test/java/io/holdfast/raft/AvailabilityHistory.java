@@ -344,7 +344,7 @@ final class AvailabilityHistory implements AutoCloseable {
         var view = cluster.node(node).view();
         return view.members().equals(members)
                 && membersOf(LocalCluster.COORDINATION).equals(nodes)
-                && view.allotments()
+                && view.assignments()
                         .getOrDefault(LocalGroups.dataGroup(0), nodes)
                         .equals(membersOf(0))
                 && membersOf(0).size() == 3

@@ -211,7 +211,7 @@ class NodeRolesTest {
                                 .sorted()
                                 .toList();
                         if (members.size() != replicas
-                                || !members.equals(view.allotments().get(group.group()))) {
+                                || !members.equals(view.assignments().get(group.group()))) {
                             return false;
                         }
                         hosts.addAll(members);

@@ -65,7 +65,7 @@ class ReplicaSubsetTest {
 
             areServedEverywhere(cluster);
             for (var node : cluster.running()) {
-                assertThat(cluster.node(node).view().allotments()).as(node).isEmpty();
+                assertThat(cluster.node(node).view().assignments()).as(node).isEmpty();
                 assertThat(cluster.raftNode(node).groups()).as(node).allMatch(LocalGroup::isMember);
                 assertThat(absences(cluster, node)).as(node).isZero();
             }
@@ -110,7 +110,7 @@ class ReplicaSubsetTest {
             count(cluster);
             cluster.join("n4");
             Eventually.until(
-                    () -> !cluster.leader().view().allotments().isEmpty(),
+                    () -> !cluster.leader().view().assignments().isEmpty(),
                     () -> cluster.leader().view().toString());
 
             var gone = cluster.awaitLeader();
@@ -209,7 +209,7 @@ class ReplicaSubsetTest {
             awaitEven(cluster);
             count(cluster);
             areServedEverywhere(cluster);
-            assertThat(cluster.leader().view().allotments()).hasSize(GROUPS);
+            assertThat(cluster.leader().view().assignments()).hasSize(GROUPS);
         }
     }
 

@@ -23,7 +23,7 @@ import io.holdfast.lock.LockResult.Waiting;
 import io.holdfast.lock.LockTicketState;
 import io.holdfast.lock.LockTicketView;
 import io.holdfast.lock.web.LockResponses.CancelledView;
-import io.holdfast.lock.web.LockResponses.HeldView;
+import io.holdfast.lock.web.AcquisitionResponses.HeldView;
 import io.holdfast.lock.web.LockResponses.HolderView;
 import io.holdfast.lock.web.LockResponses.ReleasedView;
 import io.holdfast.web.Api;

@@ -12,8 +12,6 @@ import io.holdfast.lock.LockTicketView;
 import io.holdfast.lock.LockView;
 import io.holdfast.lock.LockWaiter;
 import io.holdfast.lock.Revocation;
-import io.holdfast.lock.web.MultiLockResponses.HeldAllView;
-import io.holdfast.lock.web.WaitGraphResponses.WaitingView;
 import io.holdfast.web.RequestInput;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.ArrayList;
@@ -25,81 +23,6 @@ import org.jspecify.annotations.Nullable;
 final class LockResponses {
 
     private LockResponses() {}
-
-    /** The state of a request for locks: granted or waiting. */
-    @Schema(name = "Ticket")
-    sealed interface AcquisitionView permits HeldView, HeldAllView, WaitingView {}
-
-    /** A lock that was granted to the owner. */
-    @Schema(name = "HeldLock")
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    record HeldView(
-            String lock,
-            @Schema(allowableValues = "HELD") String state,
-            LockMode mode,
-            String owner,
-            String session,
-
-            @Schema(description = "The fencing token, which proves the grant and grows with each new epoch")
-            String token,
-
-            @Schema(description = "How many times the owner has to release the lock")
-            int holdCount,
-
-            @Schema(description = "Remaining lease time; null if the hold lasts as long as the session")
-            @JsonInclude
-            @Nullable
-            Long leaseMillis,
-
-            @Schema(description = "How long the implicit session lives without a keepalive") @Nullable
-            Long ttlMillis,
-
-            @Schema(description = "The ticket that waited for the lock") @Nullable
-            String ticket)
-            implements AcquisitionView {
-
-        static HeldView of(Granted granted, @Nullable Long ttlMillis) {
-            return new HeldView(
-                    granted.lock().value(),
-                    "HELD",
-                    granted.mode(),
-                    granted.owner().name(),
-                    granted.owner().session().toString(),
-                    granted.token().toString(),
-                    granted.holdCount(),
-                    granted.leaseMillis() == 0 ? null : granted.leaseMillis(),
-                    ttlMillis,
-                    null);
-        }
-
-        static HeldView of(Converted converted) {
-            return new HeldView(
-                    converted.lock().value(),
-                    "HELD",
-                    converted.mode(),
-                    converted.owner().name(),
-                    converted.owner().session().toString(),
-                    converted.token().toString(),
-                    converted.holdCount(),
-                    converted.leaseMillis() == 0 ? null : converted.leaseMillis(),
-                    null,
-                    null);
-        }
-
-        static HeldView of(LockTicketView ticket, LockHolder hold, long nowMillis, @Nullable Long ttlMillis) {
-            return new HeldView(
-                    ticket.lock().value(),
-                    "HELD",
-                    hold.mode(),
-                    hold.owner().name(),
-                    hold.owner().session().toString(),
-                    hold.token().toString(),
-                    hold.holdCount(),
-                    leaseRemaining(hold, nowMillis),
-                    ttlMillis,
-                    ticket.ticket().toString());
-        }
-    }
 
     /** Whether a token is the current one. */
     @Schema(name = "Fence")

@@ -6,7 +6,7 @@ import io.holdfast.lock.LockResult.Cancelled;
 import io.holdfast.lock.LockResult.Converted;
 import io.holdfast.lock.LockResult.Reason;
 import io.holdfast.lock.LockResult.Refused;
-import io.holdfast.lock.web.LockResponses.AcquisitionView;
+import io.holdfast.lock.web.AcquisitionResponses.AcquisitionView;
 import io.holdfast.lock.web.LockResponses.CancelledView;
 import io.holdfast.web.Api;
 import io.holdfast.web.PollTimeout;

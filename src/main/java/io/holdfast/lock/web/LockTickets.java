@@ -13,7 +13,7 @@ import io.holdfast.lock.LockMachine;
 import io.holdfast.lock.LockTicketState;
 import io.holdfast.lock.LockTicketView;
 import io.holdfast.lock.WaitEdge;
-import io.holdfast.lock.web.LockResponses.AcquisitionView;
+import io.holdfast.lock.web.AcquisitionResponses.AcquisitionView;
 import io.holdfast.web.Api;
 import io.holdfast.web.Problem;
 import io.holdfast.web.WaitProblems;
@@ -100,15 +100,15 @@ final class LockTickets extends TicketReplies<LockMachine, LockTickets.TicketExp
             Function<Problem, RuntimeException> refuse) {
         var ticket = found.ticket();
         if (isWaiting(found)) {
-            return ResponseEntity.accepted().body(WaitGraphResponses.waiting(ticket, found.waits(), nowMillis, leases));
+            return ResponseEntity.accepted().body(AcquisitionResponses.waiting(ticket, found.waits(), nowMillis, leases));
         }
         if (ticket.holds().size() < ticket.grants().size()) {
             throw refuse.apply(failure(ticket));
         }
         return ResponseEntity.ok(
                 ticket.holds().size() == 1
-                        ? LockResponses.HeldView.of(ticket, ticket.holds().getFirst(), nowMillis, ttlMillis)
-                        : MultiLockResponses.HeldAllView.of(ticket, nowMillis, ttlMillis));
+                        ? AcquisitionResponses.HeldView.of(ticket, ticket.holds().getFirst(), nowMillis, ttlMillis)
+                        : AcquisitionResponses.HeldAllView.of(ticket, nowMillis, ttlMillis));
     }
 
     /** The problem for a ticket that no longer waits and does not hold all of its locks. */

@@ -6,7 +6,6 @@ import io.holdfast.lock.LockMode;
 import io.holdfast.lock.LockResult.Claimed;
 import io.holdfast.lock.LockResult.GrantedAll;
 import io.holdfast.lock.LockTicketView;
-import io.holdfast.lock.web.LockResponses.AcquisitionView;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,54 +33,6 @@ final class MultiLockResponses {
         static GrantView of(Grant grant) {
             return new GrantView(
                     grant.lock().value(), grant.mode(), grant.token().toString());
-        }
-    }
-
-    /** Locks that were granted together. */
-    @Schema(name = "HeldLocks")
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    record HeldAllView(
-            List<GrantView> locks,
-            @Schema(allowableValues = "HELD") String state,
-            String owner,
-            String session,
-
-            @Schema(description = "Remaining lease time; null if the holds last as long as the session")
-            @JsonInclude
-            @Nullable
-            Long leaseMillis,
-
-            @Schema(description = "How long the implicit session lives without a keepalive") @Nullable
-            Long ttlMillis,
-
-            @Schema(description = "The ticket that waited for the locks") @Nullable
-            String ticket)
-            implements AcquisitionView {
-
-        static HeldAllView of(GrantedAll granted, @Nullable Long ttlMillis) {
-            return new HeldAllView(
-                    granted.grants().stream().map(GrantView::of).toList(),
-                    "HELD",
-                    granted.owner().name(),
-                    granted.owner().session().toString(),
-                    granted.leaseMillis() == 0 ? null : granted.leaseMillis(),
-                    ttlMillis,
-                    null);
-        }
-
-        static HeldAllView of(Claimed claimed) {
-            return of(new GrantedAll(claimed.owner(), claimed.grants(), claimed.leaseMillis()), null);
-        }
-
-        static HeldAllView of(LockTicketView ticket, long nowMillis, @Nullable Long ttlMillis) {
-            return new HeldAllView(
-                    GrantView.of(ticket),
-                    "HELD",
-                    ticket.owner().name(),
-                    ticket.owner().session().toString(),
-                    LockResponses.leaseRemaining(ticket.holds().getFirst(), nowMillis),
-                    ttlMillis,
-                    ticket.ticket().toString());
         }
     }
 

@@ -9,7 +9,6 @@ import io.holdfast.lock.LockTicketView;
 import io.holdfast.lock.LockWaiter;
 import io.holdfast.lock.WaitChain;
 import io.holdfast.lock.WaitEdge;
-import io.holdfast.lock.web.LockResponses.AcquisitionView;
 import io.holdfast.lock.web.LockResponses.HolderView;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.io.PrintWriter;
@@ -22,62 +21,9 @@ final class WaitGraphResponses {
 
     private WaitGraphResponses() {}
 
-    /** A ticket that waits in the queues of all its locks. */
-    @Schema(name = "WaitingTicket")
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    record WaitingView(
-            @Schema(description = "The first of the requested locks")
-            String lock,
-
-            @Schema(description = "All requested locks, if there are several") @Nullable
-            List<WantView> locks,
-
-            @Schema(allowableValues = "WAITING") String state,
-            String ticket,
-            LockMode mode,
-            String owner,
-            String session,
-
-            @Schema(description = "Position in the queue, starting at 1; waiters that may be overtaken do not count")
-            int position,
-
-            List<AheadView> ahead,
-            List<HolderView> holders,
-
-            @Schema(description = "How much longer a lock-delay or minimum hold keeps a requested lock unavailable")
-            @Nullable
-            Long delayRemainingMillis,
-
-            @Schema(description = "The chain of blocking owners, ending at an owner that is not waiting")
-            List<LinkView> why)
-            implements AcquisitionView {}
-
     /** One of several requested locks. */
     @Schema(name = "WantedLock")
     record WantView(String lock, LockMode mode) {}
-
-    static WaitingView waiting(LockTicketView ticket, List<WaitEdge> waits, long nowMillis, SessionLeases leases) {
-        long delayMillis = Math.max(0, ticket.delayedUntilMillis() - nowMillis);
-        return new WaitingView(
-                ticket.lock().value(),
-                ticket.grants().size() == 1
-                        ? null
-                        : ticket.grants().stream()
-                                .map(grant -> new WantView(grant.lock().value(), grant.mode()))
-                                .toList(),
-                "WAITING",
-                ticket.ticket().toString(),
-                ticket.mode(),
-                ticket.owner().name(),
-                ticket.owner().session().toString(),
-                ticket.position(),
-                ticket.ahead().stream().map(AheadView::of).toList(),
-                ticket.holders().stream()
-                        .map(holder -> HolderView.of(holder, nowMillis))
-                        .toList(),
-                delayMillis == 0 ? null : delayMillis,
-                waits.stream().map(link -> LinkView.of(link, nowMillis, leases)).toList());
-    }
 
     /** A waiter that is earlier in a queue. */
     @Schema(name = "Ahead")

@@ -63,7 +63,7 @@ public record Envelope(String contentType, SortedMap<String, String> attributes,
         return new Envelope(contentType, new TreeMap<>(attributes), body);
     }
 
-    Payload seal() {
+    Payload toPayload() {
         var type = contentType.getBytes(StandardCharsets.US_ASCII);
         int size = 1 + 1 + type.length + 1 + body.length;
         var values = new TreeMap<String, byte[]>();
@@ -84,7 +84,7 @@ public record Envelope(String contentType, SortedMap<String, String> attributes,
         return new Payload(out.put(body).array());
     }
 
-    public static Envelope open(Payload payload) {
+    public static Envelope fromPayload(Payload payload) {
         var in = ByteBuffer.wrap(payload.bytes());
         try {
             int form = in.get();

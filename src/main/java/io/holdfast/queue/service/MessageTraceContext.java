@@ -59,7 +59,7 @@ final class MessageTraceContext {
     }
 
     private NewMessage addTo(NewMessage message) {
-        var envelope = Envelope.open(message.payload());
+        var envelope = Envelope.fromPayload(message.payload());
         var attributes = new TreeMap<>(envelope.attributes());
         if (attributes.containsKey(RequestTrace.PARENT)
                 || attributes.containsKey(Envelope.CLOUD_EVENT + RequestTrace.PARENT)
@@ -67,7 +67,7 @@ final class MessageTraceContext {
             return message;
         }
         context.forEach(attributes::putIfAbsent);
-        var payload = new Envelope(envelope.contentType(), attributes, envelope.body()).seal();
+        var payload = new Envelope(envelope.contentType(), attributes, envelope.body()).toPayload();
         if (payload.bytes().length
                 > Math.min(QueueLimits.PAYLOAD_BYTES_MAX, envelope.body().length + ATTRIBUTE_BYTES_MAX)) {
             return message;

@@ -60,7 +60,7 @@ public record OutgoingMessage(
             throw new ProblemException(QueueProblems.tooLarge("a message body", bodyMax));
         }
         return RequestInput.valid(() -> {
-            var payload = envelope.seal();
+            var payload = envelope.toPayload();
             return new NewMessage(
                     group,
                     deduplicationId,
@@ -76,7 +76,7 @@ public record OutgoingMessage(
         var attributes = new TreeMap<>(envelope.attributes());
         return attributes.keySet().removeIf(TRACE_ATTRIBUTE.asMatchPredicate())
                 ? new Envelope(envelope.contentType(), attributes, envelope.body())
-                        .seal()
+                        .toPayload()
                         .bytes()
                 : payload;
     }

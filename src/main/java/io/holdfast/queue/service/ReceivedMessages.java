@@ -36,7 +36,7 @@ final class ReceivedMessages {
         for (int i = 0; i < leases.size(); i++) {
             var payload = bodies.get(i).payload();
             if (payload != null) {
-                messages.add(new ReceivedMessage(queue, shard, leases.get(i), Envelope.open(payload)));
+                messages.add(new ReceivedMessage(queue, shard, leases.get(i), Envelope.fromPayload(payload)));
                 bytes += payload.bytes().length;
             }
         }

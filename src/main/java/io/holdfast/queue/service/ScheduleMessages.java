@@ -33,11 +33,11 @@ final class ScheduleMessages {
 
     static NewMessage of(ScheduleRow row, String scheduledAt) {
         var template = row.definition().message();
-        var envelope = Envelope.open(template.payload());
+        var envelope = Envelope.fromPayload(template.payload());
         var attributes = new TreeMap<>(envelope.attributes());
         attributes.put(SCHEDULE, row.id().name());
         attributes.put(SCHEDULED_AT, scheduledAt);
-        var payload = new Envelope(envelope.contentType(), attributes, envelope.body()).seal();
+        var payload = new Envelope(envelope.contentType(), attributes, envelope.body()).toPayload();
         return new NewMessage(
                 template.group(), null, 0, template.priority(), template.delayMillis(), template.ttlMillis(), payload);
     }

@@ -42,13 +42,13 @@ final class DeliveryOutlook {
     }
 
     Flow flow() {
-        int receivable = Math.min(state.room(), state.ungrouped + state.groups.places);
+        int receivable = Math.min(state.room(), state.ungrouped + state.groups.deliverable);
         return new Flow(
                 (long) state.inFlight.size() + receivable, throttledGroups(), state.deduplication.size(), ofShard());
     }
 
     private int throttledGroups() {
-        return state.groups.withPlaces - state.groups.turns.size();
+        return state.groups.withDeliverable - state.groups.turns.size();
     }
 
     /** Why no message can be received; null if the shard is open. */
@@ -85,7 +85,7 @@ final class DeliveryOutlook {
         if (state.isBehindDelay(group, row)) {
             return new Waiting(WaitReason.GROUP_DELAY, remaining(state.slab.deadline(group.firstDelayed())));
         }
-        if (group.places == 0) {
+        if (group.deliverable == 0) {
             return new Waiting(
                     state.settings.hasOrderedGroups() ? WaitReason.GROUP_ORDER : WaitReason.GROUP_CONCURRENCY, 0);
         }

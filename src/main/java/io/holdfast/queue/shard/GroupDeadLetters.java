@@ -27,7 +27,7 @@ final class GroupDeadLetters {
     }
 
     /**
-     * Starts to dead-letter a group. The caller has set {@code beingBuried} already, so that none of its messages is
+     * Starts to dead-letter a group. The caller has set {@code isBeingDeadLettered} already, so that none of its messages is
      * delivered meanwhile.
      */
     void begin(QueueStepContext step, MessageGroup group, long failed, long[] mates) {
@@ -71,7 +71,7 @@ final class GroupDeadLetters {
         }
         if (row == MessageSlab.NONE || state.slab.number(row) > burial.upTo()) {
             state.burials.remove(group.name);
-            group.beingBuried = false;
+            group.isBeingDeadLettered = false;
         }
         state.refresh(group);
         return buried;

@@ -23,21 +23,21 @@ final class MessageGroup {
     int inFlight;
 
     /** How many receives of one message each the group could serve now if it had no rate. */
-    int places;
+    int deliverable;
     /** Number of its messages, dead ones included. */
     int members;
     /** Whether the group's messages are being dead-lettered; delivery is suspended meanwhile. */
-    boolean beingBuried;
+    boolean isBeingDeadLettered;
     /** Whether {@link MessageGroups#alive} counts the group. */
-    boolean counted;
+    boolean isCountedAsAlive;
     /** Whether the group is in {@link MessageGroupRotation}, and its neighbours there. */
     boolean waiting;
 
     @Nullable
-    MessageGroup before;
+    MessageGroup previous;
 
     @Nullable
-    MessageGroup behind;
+    MessageGroup next;
 
     MessageGroup(String name, int id, MessageSlab slab) {
         this.name = name;

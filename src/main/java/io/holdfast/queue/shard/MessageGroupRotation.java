@@ -20,30 +20,30 @@ final class MessageGroupRotation {
 
     void join(MessageGroup group) {
         group.waiting = true;
-        group.before = last;
-        group.behind = null;
+        group.previous = last;
+        group.next = null;
         if (last == null) {
             first = group;
         } else {
-            last.behind = group;
+            last.next = group;
         }
         last = group;
         size++;
     }
 
     void leave(MessageGroup group) {
-        if (group.before == null) {
-            first = group.behind;
+        if (group.previous == null) {
+            first = group.next;
         } else {
-            group.before.behind = group.behind;
+            group.previous.next = group.next;
         }
-        if (group.behind == null) {
-            last = group.before;
+        if (group.next == null) {
+            last = group.previous;
         } else {
-            group.behind.before = group.before;
+            group.next.previous = group.previous;
         }
-        group.before = null;
-        group.behind = null;
+        group.previous = null;
+        group.next = null;
         group.waiting = false;
         size--;
     }

@@ -29,12 +29,12 @@ final class MessageGroups {
     int alive;
 
     /** The sum of {@link MessageGroup#places}, and the part of it that is in the rotation. */
-    int places;
+    int deliverable;
 
     int offered;
 
     /** Number of groups that have places. */
-    int withPlaces;
+    int withDeliverable;
 
     /** Number of groups that have reached {@code groupMessagesMax}. */
     int full;
@@ -79,11 +79,11 @@ final class MessageGroups {
      * @return the change of {@link #offered}
      */
     int offer(MessageGroup group, int free, boolean takesTurns) {
-        int more = (takesTurns ? free : 0) - (group.waiting ? group.places : 0);
+        int more = (takesTurns ? free : 0) - (group.waiting ? group.deliverable : 0);
         offered += more;
-        places += free - group.places;
-        withPlaces += Integer.signum(free) - Integer.signum(group.places);
-        group.places = free;
+        deliverable += free - group.deliverable;
+        withDeliverable += Integer.signum(free) - Integer.signum(group.deliverable);
+        group.deliverable = free;
         if (takesTurns && !group.waiting) {
             turns.join(group);
         } else if (!takesTurns && group.waiting) {

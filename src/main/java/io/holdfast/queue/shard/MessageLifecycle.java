@@ -205,7 +205,7 @@ final class MessageLifecycle {
         var group = state.groups.of(row);
         if (group != null && state.settings.onFailure() == OnFailure.BURY_GROUP) {
             long number = slab.number(row);
-            group.beingBuried = true;
+            group.isBeingDeadLettered = true;
             deadLetter(step, row, DeadLetterReason.FAILURES, null);
             new GroupDeadLetters(state, this).begin(step, group, number, mates);
         } else if (failures >= state.settings.failuresMax()) {

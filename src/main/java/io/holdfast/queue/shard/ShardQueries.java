@@ -103,7 +103,7 @@ final class ShardQueries {
         var group = state.groups.turns.first();
         for (int i = 0; i < QueueLimits.SWEEP_MAX && group != null; i++) {
             oldest = Math.min(oldest, group.readySince());
-            group = group.behind;
+            group = group.next;
         }
         return now - oldest;
     }

@@ -184,7 +184,7 @@ final class ShardSnapshot {
             var bytes = new byte[Math.min(left, BLOCK_GROUPS) * Long.BYTES];
             for (int at = 0; at < bytes.length && group != null; at += Long.BYTES) {
                 BigEndian.putLong(bytes, at, shard.slab.number(group.firstReady()));
-                group = group.behind;
+                group = group.next;
                 left--;
             }
             blocks.add(new Block(new Payload(bytes)));
@@ -225,7 +225,7 @@ final class ShardSnapshot {
         new ShardRecovery(shard).read(row.lastNumber());
         for (var doom : row.dooms()) {
             shard.burials.put(doom.group(), new Burial(doom.after(), doom.upTo()));
-            shard.groups.named(doom.group()).beingBuried = true;
+            shard.groups.named(doom.group()).isBeingDeadLettered = true;
         }
         for (int i = 0; i < row.groupBlocks(); i++) {
             joinTurns(shard, source.take(Block.class).bytes().bytes());

@@ -286,14 +286,14 @@ final class ShardState {
             return;
         }
         boolean alive = group.alive() > 0;
-        if (alive != group.counted) {
-            group.counted = alive;
+        if (alive != group.isCountedAsAlive) {
+            group.isCountedAsAlive = alive;
             groups.alive += alive ? 1 : -1;
         }
         int free = Math.max(1, settings.groupConcurrency()) - group.inFlight;
-        boolean isHeld = group.beingBuried || groupPauses.receiving(group.name).active();
-        int places = free > 0 && !isHeld && firstOf(group) != MessageSlab.NONE ? Math.min(free, group.ready()) : 0;
-        fresh += Math.max(0, groups.offer(group, places, places > 0 && !groupRates.holdsBack(group.name)));
+        boolean isHeld = group.isBeingDeadLettered || groupPauses.receiving(group.name).active();
+        int deliverable = free > 0 && !isHeld && firstOf(group) != MessageSlab.NONE ? Math.min(free, group.ready()) : 0;
+        fresh += Math.max(0, groups.offer(group, deliverable, deliverable > 0 && !groupRates.holdsBack(group.name)));
         if (group.members == 0) {
             groups.remove(group);
             burials.remove(group.name);

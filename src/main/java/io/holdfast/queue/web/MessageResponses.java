@@ -279,7 +279,7 @@ final class MessageResponses {
 
     MessageView message(int shard, QueueQueryResult.MessageView message) {
         @Nullable Payload payload = message.payload();
-        var envelope = payload == null ? null : Envelope.open(payload);
+        var envelope = payload == null ? null : Envelope.fromPayload(payload);
         var body = envelope == null ? null : shown(envelope);
         boolean remains = message.state() == MessageState.IN_FLIGHT || message.state() == MessageState.DELAYED;
         return new MessageView(

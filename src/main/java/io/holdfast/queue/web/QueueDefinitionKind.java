@@ -2,7 +2,6 @@ package io.holdfast.queue.web;
 
 import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
 
-import io.holdfast.cache.access.BackingStore.Stored;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.core.AccessRole;

@@ -58,7 +58,7 @@ final class ScheduleConverter {
     }
 
     private MessageRequest format(NewMessage message) {
-        var envelope = Envelope.open(message.payload());
+        var envelope = Envelope.fromPayload(message.payload());
         var type = envelope.contentType();
         var bytes = envelope.body();
         var json = ContentTypes.isJson(type) ? StoredJson.parse(mapper, ByteBuffer.wrap(bytes)) : null;

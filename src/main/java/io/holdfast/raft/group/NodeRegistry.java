@@ -136,7 +136,7 @@ public final class NodeRegistry implements NodeRegions {
     private record Contents(List<NodeRecord> rows, List<ReplicaAssignment> assignments, Topology topology) {
 
         static Contents of(NodeMachine machine) {
-            return new Contents(machine.list(), machine.allotments(), machine.topology());
+            return new Contents(machine.list(), machine.assignments(), machine.topology());
         }
     }
 

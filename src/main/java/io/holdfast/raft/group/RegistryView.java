@@ -25,7 +25,7 @@ public record RegistryView(
         int dataReplicas) {
 
     public static RegistryView of(NodeMachine machine, List<String> voters, int dataReplicas) {
-        return new RegistryView(machine.list(), machine.allotments(), machine.topology(), voters, dataReplicas);
+        return new RegistryView(machine.list(), machine.assignments(), machine.topology(), voters, dataReplicas);
     }
 
     public @Nullable NodeRecord row(String node) {

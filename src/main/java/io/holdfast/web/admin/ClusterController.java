@@ -190,7 +190,7 @@ class ClusterController {
                 .toList();
         var reports = verification.all();
         var groups = view.groups().stream()
-                .map(one -> LedGroupView.of(one, view.allotments().get(one.group()), reports))
+                .map(one -> LedGroupView.of(one, view.assignments().get(one.group()), reports))
                 .toList();
         return new ClusterStatusView(
                 view.node(),

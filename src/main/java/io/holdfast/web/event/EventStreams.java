@@ -83,7 +83,7 @@ public final class EventStreams implements UsageSource {
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
-        if (StreamRelay.wantsStream(request)) {
+        if (PollTimeout.wantsStream(request)) {
             var seen = request.getHeader(LAST_EVENT_ID);
             if (seen == null) {
                 serve(cursors.after(since), response);
@@ -107,7 +107,7 @@ public final class EventStreams implements UsageSource {
      */
     static ResponseEntity<EventsView> answerHistory(
             Supplier<EventsView> history, @Nullable String since, String wait, HttpServletRequest request) {
-        if (since != null || !PollTimeout.parse("wait", wait).isZero() || StreamRelay.wantsStream(request)) {
+        if (since != null || !PollTimeout.parse("wait", wait).isZero() || PollTimeout.wantsStream(request)) {
             throw ProblemException.badRequest("\"until\" reads past events, so it cannot be combined with \"since\","
                     + " \"wait\" or a stream; to follow the feed, pass the response's \"last\" as \"since\"");
         }

@@ -85,7 +85,7 @@ public final class JsonInput {
      * Reads a JSON body whose parts are read one by one with {@link #convert}, so that an error in one part does not
      * affect the others.
      */
-    <T> T readParts(BufferedRequest bufferedRequest, ObjectReader reader) {
+    public <T> T readParts(BufferedRequest bufferedRequest, ObjectReader reader) {
         var memory = RequestMemory.of(bufferedRequest);
         memory.reserve((long) COPIES * bufferedRequest.body().length);
         T value = read(bufferedRequest.body(), reader, memory);
@@ -166,7 +166,7 @@ public final class JsonInput {
     }
 
     /** Rejects unpaired surrogates in JSON. Text that is not JSON passes: the parser rejects it later. */
-    void checkText(byte[] json) {
+    public void checkText(byte[] json) {
         if (mayHaveSurrogates(json)) {
             try (var parser = mapper.createParser(json)) {
                 checkText(parser);

@@ -78,7 +78,7 @@ public final class LoadLimit implements UsageSource {
      * @param bytes the memory of the open connections, apart from their requests
      * @param busy how many have a request in progress, even if its headers are incomplete or it has been rejected
      */
-    void countConnections(LongSupplier bytes, IntSupplier busy) {
+    public void countConnections(LongSupplier bytes, IntSupplier busy) {
         connectionBytes = () -> bytes.getAsLong() + REQUEST_BYTES * Math.max(0, busy.getAsInt() - requests.get());
     }
 
@@ -114,7 +114,7 @@ public final class LoadLimit implements UsageSource {
     }
 
     /** Whether there is room for another connection. */
-    boolean acceptsConnections() {
+    public boolean acceptsConnections() {
         return freeBytes() > -RESERVE_BYTES_MIN;
     }
 
@@ -141,7 +141,7 @@ public final class LoadLimit implements UsageSource {
      *
      * @throws ProblemException if it asks to wait, and there is no room for that
      */
-    void checkWait(HttpServletRequest request) {
+    public void checkWait(HttpServletRequest request) {
         var hold = PollTimeout.holdOf(request);
         if (hold == PollTimeout.Hold.NONE) {
             return;

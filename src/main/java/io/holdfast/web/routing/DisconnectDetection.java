@@ -29,7 +29,7 @@ public final class DisconnectDetection {
     private DisconnectDetection() {}
 
     /** Stores the connection in a note on its request. */
-    static void note(org.apache.coyote.Request request, SocketWrapperBase<?> connection) {
+    public static void note(org.apache.coyote.Request request, SocketWrapperBase<?> connection) {
         request.setNote(NOTE, connection);
     }
 

@@ -124,7 +124,7 @@ public final class LeaderRouting {
         var bufferedRequest = new BufferedRequest(request, new byte[0], READ_KEY, null);
         boolean answered = bufferedRequest.forwardedBy() == null
                 && watch.await(properties.leaderWait()) instanceof LeaderLocation.There(var leader)
-                && (StreamRelay.wantsStream(request)
+                && (PollTimeout.wantsStream(request)
                         ? streams.relay(bufferedRequest, response, leader)
                         : !(forward(bufferedRequest, response, leader, false) instanceof ForwardOutcome.LocalLeader));
         if (!answered) {

@@ -3,7 +3,7 @@ package io.holdfast.web.routing;
 import io.holdfast.web.Api;
 import io.holdfast.web.BufferedRequest;
 import io.holdfast.web.ProblemException;
-import io.holdfast.web.ticket.GrantClaims;
+import io.holdfast.web.WaitProblems;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,7 @@ import org.springframework.web.util.WebUtils;
  * Where the current request comes from: directly from a client, or from a node that forwarded it. Only the node that a client
  * is connected to can tell whether it still is, so a forwarding node claims grants itself.
  */
-final class RequestOrigin {
+public final class RequestOrigin {
 
     /** Response header for a forwarding node: the path of the ticket whose grant it must claim. */
     static final String UNCLAIMED = "Holdfast-Unclaimed";
@@ -29,23 +29,23 @@ final class RequestOrigin {
     }
 
     /** The origin of the request that the current thread handles. */
-    static RequestOrigin current() {
+    public static RequestOrigin current() {
         return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes attributes
                 ? new RequestOrigin(attributes.getRequest(), attributes.getResponse())
                 : new RequestOrigin(null, null);
     }
 
-    boolean isConnected() {
+    public boolean isConnected() {
         return request == null || DisconnectDetection.isClientThere(request);
     }
 
     /** Unlike {@link #isConnected}, this does not verify the credentials again, which can be expensive. */
-    boolean isConnectionOpen() {
+    public boolean isConnectionOpen() {
         return request == null || DisconnectDetection.isConnectionOpen(request);
     }
 
     /** Leaves the claim to the forwarding node if that node claims grants itself; returns false if not. */
-    boolean leaveClaim(String ticketPath) {
+    public boolean leaveClaim(String ticketPath) {
         if (request == null
                 || response == null
                 || request.getHeader(Api.FORWARDED) == null
@@ -60,16 +60,16 @@ final class RequestOrigin {
      * Whether no other request can have been notified of the grant, or can ever ask for it: this request created the
      * ticket, and its generated key is known only to this node.
      */
-    boolean isAlone() {
+    public boolean isAlone() {
         var bufferedRequest = mutation();
         return bufferedRequest != null && bufferedRequest.hasGeneratedKey();
     }
 
     /** The failure of a mutation that ends while its ticket still waits. Repeating it continues the wait. */
-    ProblemException interruption() {
+    public ProblemException interruption() {
         var bufferedRequest = mutation();
         return bufferedRequest == null || !isConnected()
-                ? GrantClaims.clientGone()
+                ? new ProblemException(WaitProblems.clientGone())
                 : new ProblemException(LeaderRouting.outcomeUnknown(
                         bufferedRequest, "the wait was interrupted, because this node is stopping or has no leader"));
     }

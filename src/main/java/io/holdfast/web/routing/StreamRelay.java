@@ -28,14 +28,6 @@ public final class StreamRelay {
         this.watch = watch;
     }
 
-    /** Clients generated from the OpenAPI document accept all declared types, with JSON first. */
-    public static boolean wantsStream(HttpServletRequest request) {
-        var accept = request.getHeader(HttpHeaders.ACCEPT);
-        int stream = accept == null ? -1 : accept.indexOf(MediaType.TEXT_EVENT_STREAM_VALUE);
-        int json = accept == null ? -1 : accept.indexOf(MediaType.APPLICATION_JSON_VALUE);
-        return stream >= 0 && (json < 0 || stream < json);
-    }
-
     /**
      * Relays until either side disconnects, the leader changes or this node stops.
      *

@@ -1,4 +1,4 @@
-/** Routes requests to the node that can handle them, by redirect or forwarding, and holds requests that wait for a ticket. */
+/** Routes requests to the node that can handle them, by redirect or forwarding, and submits their commands. */
 @NullMarked
 package io.holdfast.web.routing;
 

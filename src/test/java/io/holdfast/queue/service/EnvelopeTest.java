@@ -22,7 +22,7 @@ class EnvelopeTest {
         var envelope =
                 Envelope.of("text/plain;charset=utf-8", Map.of("tenant", "Zoë", "ce-id", "7", "empty", ""), BODY);
 
-        var opened = Envelope.open(envelope.seal());
+        var opened = Envelope.fromPayload(envelope.toPayload());
 
         assertThat(opened.contentType()).isEqualTo("text/plain;charset=utf-8");
         assertThat(opened.attributes()).isEqualTo(envelope.attributes());
@@ -34,12 +34,12 @@ class EnvelopeTest {
     void theLayoutOfAnEnvelopeIsUnchanged() {
         var bytes = HexFormat.of().parseHex("01" + "03" + "612f62" + "01" + "016e" + "0002" + "c3a9" + "00ff");
 
-        var opened = Envelope.open(new Payload(bytes));
+        var opened = Envelope.fromPayload(new Payload(bytes));
 
         assertThat(opened.contentType()).isEqualTo("a/b");
         assertThat(opened.attributes()).containsExactly(Map.entry("n", "é"));
         assertThat(opened.body()).containsExactly(0, 255);
-        assertThat(opened.seal().bytes()).isEqualTo(bytes);
+        assertThat(opened.toPayload().bytes()).isEqualTo(bytes);
     }
 
     @Test
@@ -51,7 +51,7 @@ class EnvelopeTest {
         var type = "a/" + "b".repeat(Envelope.CONTENT_TYPE_LENGTH_MAX - 2);
         var name = "n".repeat(Envelope.NAME_LENGTH_MAX);
 
-        assertThat(Envelope.open(Envelope.of(type, most, BODY).seal()).attributes())
+        assertThat(Envelope.fromPayload(Envelope.of(type, most, BODY).toPayload()).attributes())
                 .isEqualTo(most);
         assertThatCode(() -> Envelope.of("a/b", Map.of(name, ""), BODY)).doesNotThrowAnyException();
         refused(type + "b", Map.of());
@@ -71,13 +71,13 @@ class EnvelopeTest {
 
     @Test
     void aCorruptEnvelopeIsAnError() {
-        var sealed = Envelope.of("a/b", Map.of("n", "v"), new byte[0]).seal().bytes();
+        var sealed = Envelope.of("a/b", Map.of("n", "v"), new byte[0]).toPayload().bytes();
 
         for (int length = 0; length < sealed.length; length++) {
             var cut = Arrays.copyOf(sealed, length);
-            assertThatIllegalStateException().isThrownBy(() -> Envelope.open(new Payload(cut)));
+            assertThatIllegalStateException().isThrownBy(() -> Envelope.fromPayload(new Payload(cut)));
         }
         assertThatIllegalStateException()
-                .isThrownBy(() -> Envelope.open(new Payload("2".getBytes(StandardCharsets.US_ASCII))));
+                .isThrownBy(() -> Envelope.fromPayload(new Payload("2".getBytes(StandardCharsets.US_ASCII))));
     }
 }

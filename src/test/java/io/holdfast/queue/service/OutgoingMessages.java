@@ -8,6 +8,6 @@ public final class OutgoingMessages {
     private OutgoingMessages() {}
 
     public static NewMessage of(Envelope envelope) {
-        return new NewMessage(null, null, 0, 0, 0, 0, envelope.seal());
+        return new NewMessage(null, null, 0, 0, 0, 0, envelope.toPayload());
     }
 }

@@ -53,7 +53,7 @@ class ReceiveWaitersTest {
                 0,
                 0,
                 0,
-                Envelope.of("a/b", Map.of(), new byte[0]).seal());
+                Envelope.of("a/b", Map.of(), new byte[0]).toPayload());
         for (int i = 0; i < messages; i++) {
             propose(new QueueCommand.Send(SHARD, List.of(newMessage)));
         }

@@ -58,7 +58,7 @@ class ScheduleTriggerTest {
     }
 
     private Result define(Shard shard, String name, Timing timing) {
-        var payload = Envelope.of("text/plain", Map.of(), new byte[1]).seal();
+        var payload = Envelope.of("text/plain", Map.of(), new byte[1]).toPayload();
         var definition = new ScheduleDefinition(
                 timing, ScheduleDefinition.Overlap.ALLOW, HOUR, new NewMessage(null, null, 0, 0, 0, 0, payload));
         return submit(new ScheduleCommand.DefineSchedule(

@@ -77,7 +77,7 @@ final class FillWaits {
     }
 
     private CacheLookup poll(String key, EntryReads reads, Wait wait) throws InterruptedException {
-        var usual = Wait.of(POLL);
+        var untilWarning = Wait.of(POLL);
         boolean hasWarned = false;
         // Long polls have no bulkhead, so in a burst only keys that another client is loading get one.
         for (boolean waits = polls.size() <= Bulkhead.SLOTS; ; waits = true) {
@@ -89,7 +89,7 @@ final class FillWaits {
             if (found.entry().isPresent() || found.lease().isPresent() || found.isAbsent()) {
                 return found;
             }
-            if (!hasWarned && usual.isOver()) {
+            if (!hasWarned && untilWarning.isOver()) {
                 hasWarned = true;
                 LOG.log(
                         Level.WARNING,

@@ -1,9 +1,10 @@
-package io.holdfast.web;
+package io.holdfast.web.routing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.web.routing.LeaderRouting;
+import io.holdfast.web.BufferedRequest;
+import io.holdfast.web.PollTimeout;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,12 +1,8 @@
-package io.holdfast.web.routing;
+package io.holdfast.web.json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.web.json.CanonicalJson;
-import io.holdfast.web.json.OpaqueJson;
-import io.holdfast.web.json.ResponseContent;
-import io.holdfast.web.json.StoredJson;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
