@@ -89,7 +89,7 @@ final class Packages implements SliceAssignment {
             Map.entry("disk", Set.of("core", "files")),
             Map.entry("concurrent", Set.of()),
             Map.entry("diagnosis", Set.of("core")),
-            Map.entry("runtime", Set.of()),
+            Map.entry("runtime", Set.of("concurrent")),
             Map.entry("cluster", Set.of("core", "concurrent", "diagnosis", "files", "runtime")),
             Map.entry("cluster.load", Set.of("core", "cluster")),
             Map.entry("placement", Set.of()),
