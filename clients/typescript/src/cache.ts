@@ -5,7 +5,7 @@ import { CacheLoad } from "./cache-load.js";
 import { requireFunction } from "./callbacks.js";
 import type { Codec, Content } from "./content.js";
 import { Handle } from "./context.js";
-import { CopyReads } from "./copy-reads.js";
+import { CopyReads, withOwnBytes } from "./copy-reads.js";
 import type { Lookup } from "./copy-table.js";
 import { type Entry, entryOf, entryOfReply, type FoundItem } from "./entry.js";
 import { fence, type Guarded } from "./grants.js";
@@ -68,9 +68,18 @@ export class Cache<T = unknown> extends Handle {
    * are delayed by up to 1.5 seconds. The cache must have the setting `clientCopies`.
    */
   withLocalCopies(): Cache<T> {
+    return this.#withCopies(withOwnBytes);
+  }
+
+  /** @internal Like `withLocalCopies`, for an adapter that neither changes nor exposes the bytes of an entry. */
+  withSharedCopies(): Cache<T> {
+    return this.#withCopies((lookup) => lookup);
+  }
+
+  #withCopies(handOut: (lookup: Lookup) => Lookup): Cache<T> {
     const cache = new Cache<T>(this.context, "caches", this.name);
     cache.#breaker = this.#breaker;
-    cache.#copies = new CopyReads(this.context, this.#breaker, this.path, this.name);
+    cache.#copies = new CopyReads(this.context, this.#breaker, this.path, this.name, handOut);
     return cache;
   }
 

@@ -1,6 +1,7 @@
 import { types } from "node:util";
 import { kindOf, wellFormed } from "./values.js";
 
+const UTF_8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 const UNSERIALIZED = /^(text\/plain|application\/octet-stream)\s*(;|$)/i;
 
 /** The exact bytes of a message or cache entry, with their media type. */
@@ -11,7 +12,7 @@ export class Content<T = unknown> {
   ) {}
 
   text(): string {
-    return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(this.data);
+    return UTF_8.decode(this.data);
   }
 
   json(): T {

@@ -14,11 +14,13 @@ const REFUSAL_MILLIS = 10_000;
 export class CopyReads {
   readonly #name: string;
 
+  /** @param handOut returns what a caller gets for a copy */
   constructor(
     private readonly context: Context,
     private readonly breaker: CacheBreaker,
     private readonly path: string,
     name: string,
+    private readonly handOut: (lookup: Lookup) => Lookup,
   ) {
     this.#name = name.normalize();
   }
@@ -28,7 +30,7 @@ export class CopyReads {
     return (await this.readAll([key], signal)).get(key);
   }
 
-  /** Like `read`, for distinct keys. Each result has its own bytes. */
+  /** Like `read`, for distinct keys. */
   async readAll(keys: readonly string[], signal: AbortSignal | undefined): Promise<Map<string, Lookup>> {
     const turn = overdueTurn();
     if (turn) await turn;
@@ -40,12 +42,12 @@ export class CopyReads {
     const wanted: string[] = [];
     for (const key of keys) {
       const copy = table.get(cache, key);
-      if (copy) found.set(key, withOwnBytes(copy));
+      if (copy) found.set(key, this.handOut(copy));
       // If each of many overlapping reads replaced the one in flight, none would be kept.
       else if (!cache.reads.has(key) && cache.admission.admits(key)) wanted.push(key);
     }
     if (wanted.length && now() - cache.refusedAt > REFUSAL_MILLIS && new Moment().isBefore(table.until)) {
-      for (const [key, lookup] of await this.#fetch(table, cache, wanted, signal)) found.set(key, withOwnBytes(lookup));
+      for (const [key, lookup] of await this.#fetch(table, cache, wanted, signal)) found.set(key, this.handOut(lookup));
     }
     return found;
   }
@@ -93,6 +95,6 @@ export class CopyReads {
   }
 }
 
-function withOwnBytes(lookup: Lookup): Lookup {
+export function withOwnBytes(lookup: Lookup): Lookup {
   return lookup.entry ? { entry: lookup.entry.clone() } : lookup;
 }

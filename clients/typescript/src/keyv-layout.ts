@@ -43,6 +43,11 @@ export class KeyvLayout {
     return [decodeURIComponent(entryKey.slice(this.prefix.length).replaceAll("~", "%")), content.text()];
   }
 
+  /** Like `pairOf`, without the cost of decoding the key. */
+  valueIn(entryKey: string, content: Content): string {
+    return this.#isHashed(entryKey) ? this.pairOf(entryKey, content)[1] : content.text();
+  }
+
   #isHashed(entryKey: string): boolean {
     return entryKey.startsWith(DIGEST_MARKER, this.prefix.length);
   }

@@ -62,7 +62,7 @@ export class KeyvHoldfast {
     this.#settings = { ...settings, ...(localCopies && { clientCopies: true }) };
     const client = holdfast instanceof Holdfast ? holdfast : new Holdfast(holdfast);
     this.#cache = client.cache<string>(cacheName).withDefaultTimeout(DEFAULT_TIMEOUT_MILLIS);
-    this.#reader = localCopies ? this.#cache.withLocalCopies() : this.#cache;
+    this.#reader = localCopies ? this.#cache.withSharedCopies() : this.#cache;
   }
 
   /**
@@ -103,7 +103,7 @@ export class KeyvHoldfast {
       const entryKey = layout.keyOf(key);
       await this.#order.after([entryKey]);
       const entry = await this.#creating(() => this.#reader.get(entryKey));
-      return freshPair(layout, entryKey, entry)?.[1] as Value | undefined;
+      return freshValue(layout, entryKey, entry) as Value | undefined;
     });
   }
 
@@ -112,7 +112,7 @@ export class KeyvHoldfast {
       const entryKeys = keys.map((key) => layout.keyOf(key));
       await this.#order.after(entryKeys);
       const entries = await this.#creating(() => this.#reader.getMany(entryKeys));
-      return entryKeys.map((key) => freshPair(layout, key, entries.get(key))?.[1] as Value | undefined);
+      return entryKeys.map((key) => freshValue(layout, key, entries.get(key)) as Value | undefined);
     });
   }
 
@@ -214,8 +214,8 @@ export class KeyvHoldfast {
   }
 
   async #pairs<Value>(layout: KeyvLayout, keys: string[]): Promise<[string, Value][]> {
-    const pairs = Array.from(await this.#cache.getMany(keys), ([key, entry]) => freshPair(layout, key, entry));
-    return pairs.filter((pair) => pair !== undefined) as [string, Value][];
+    const fresh = [...(await this.#cache.getMany(keys))].filter(([, entry]) => !entry.stale);
+    return fresh.map(([key, entry]) => layout.pairOf(key, entry) as [string, Value]);
   }
 
   /** A cache without eviction may hold the only copy of its values. */
@@ -282,8 +282,8 @@ export class KeyvHoldfast {
 }
 
 /** A cache with `staleWhileRevalidate` also returns expired entries. */
-function freshPair(layout: KeyvLayout, key: string, entry: Entry | undefined): [string, string] | undefined {
-  return entry && !entry.stale ? layout.pairOf(key, entry) : undefined;
+function freshValue(layout: KeyvLayout, key: string, entry: Entry | undefined): string | undefined {
+  return entry && !entry.stale ? layout.valueIn(key, entry) : undefined;
 }
 
 function refusedKeys(keys: string[], { results }: BatchError): string[] {
