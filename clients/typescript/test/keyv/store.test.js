@@ -276,6 +276,48 @@ test("a store with its own client survives disconnect, which NestJS calls for ea
   assert.deepEqual([stored, await keyv.get("k")], [true, 1]);
 });
 
+test("with localCopies, hits need no request and reflect the writes of others, until disconnect", async (t) => {
+  const [cache, requests] = [randomUUID(), []];
+  const record = (url, init) => {
+    requests.push(`${init.method} ${url}`);
+    return fetch(url, init);
+  };
+  const count = (pattern) => requests.filter((line) => pattern.test(line)).length;
+  const client = new Holdfast({ ...LONG_TIMEOUTS, fetch: record });
+  t.after(() => client.close());
+  const [reader, writer] = [createKeyv(client, cache, { localCopies: true }), createKeyv(holdfast, cache)];
+  const isHit = async (read) => {
+    const before = count(/entries/);
+    await read();
+    return count(/entries/) === before;
+  };
+  const readAll = () => reader.getMany(["a", "b", "c"]);
+  await reader.set("a", { price: 1 });
+  await writer.set("b", 2);
+  await writer.set("c", 3);
+  const deadline = Date.now() + 60_000;
+  while (!(await isHit(readAll)) || !(await isHit(() => reader.get("a")))) {
+    assert(Date.now() < deadline, "the entries are copied");
+    await sleep(20);
+  }
+
+  (await reader.get("a")).price = 0;
+  await writer.set("b", 4);
+  await writer.delete("c");
+  assert.deepEqual(await readAll(), [{ price: 1 }, 4, undefined]);
+  await writer.clear();
+  assert.equal(await reader.get("a"), undefined);
+
+  await reader.disconnect();
+  assert(count(/^DELETE .*\/leases\//));
+  assert.deepEqual([await isHit(readAll), await isHit(readAll)], [false, false]);
+});
+
+test("localCopies must be a boolean that the settings do not contradict", () => {
+  assert.throws(() => fresh({ localCopies: "false" }), /must be a boolean/);
+  assert.throws(() => fresh({ localCopies: true, settings: { clientCopies: false } }), /requires the setting/);
+});
+
 test("with a silent cluster, calls fail after one default timeout, with one warning for each kind", async (t) => {
   const reported = [];
   const client = new Holdfast({
