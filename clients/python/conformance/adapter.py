@@ -279,7 +279,8 @@ async def perform(c: Json) -> Json:
                 client.topic(name).subscribe, callback(handle), match=c["match"], on_gap=on_gap
             )
         case "get":
-            entry = await call(client.cache(name).get, key)
+            cache = client.cache(name).with_local_copies() if "copies" in c else client.cache(name)
+            entry = await call(cache.get, key)
             return shown(entry) | {"version": str(entry.version)} if entry else {}
         case "set":
             options = pick(c, "ttl", "tags") | {"if_absent": "ifAbsent" in c, "if_version": version}

@@ -29,6 +29,7 @@ interface Call
   shared?: boolean;
   ifAbsent?: boolean;
   nested?: boolean;
+  copies?: boolean;
   size?: number;
   keys?: string[];
   entries?: Call[];
@@ -194,7 +195,7 @@ function operations(c: Call, signal: AbortSignal): Record<string, () => unknown>
     subscribe: async () =>
       keep(await client.topic(name).subscribe(handle, { match: c.match, onGap: () => emit({ event: "gap" }) })),
     get: async () => {
-      const entry = await client.cache(name).get(key);
+      const entry = await (c.copies ? client.cache(name).withLocalCopies() : client.cache(name)).get(key);
       return entry && { ...shown(entry), version: entry.version };
     },
     set: async () => ({

@@ -263,7 +263,8 @@ public final class JavaAdapter {
                         "queues",
                         client.topic(name).publish(c.text("subject"), c.body()).queues());
             case "get" -> {
-                var entry = client.cache(name).get(key).orElse(null);
+                var cache = c.has("copies") ? client.cache(name).withLocalCopies() : client.cache(name);
+                var entry = cache.get(key).orElse(null);
                 yield entry == null ? Map.of() : merged(shown(entry.value()), Map.of("version", "" + entry.version()));
             }
             case "set" -> Map.of("done", caches.set(c));

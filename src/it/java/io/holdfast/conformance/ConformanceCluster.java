@@ -73,14 +73,17 @@ final class ConformanceCluster implements AutoCloseable {
                 reply -> reply.status() < 300);
         // Only a session's principal may end it, so the runner shares that of the clients.
         for (var role : List.of("writer", "admin")) {
-            keys.put(
-                    role,
-                    require("POST", "keys", Map.of("principal", "client", "role", role))
-                            .required("token")
-                            .asString());
+            keys.put(role, createKey("client", role));
         }
         api.close();
         api = connect(key("admin"));
+    }
+
+    /** A node refuses copies to all clients of a principal if several have delayed writes, so each needs its own. */
+    String createKey(String principal, String role) {
+        return require("POST", "keys", Map.of("principal", principal, "role", role))
+                .required("token")
+                .asString();
     }
 
     private void awaitReady(String node) {
@@ -105,6 +108,20 @@ final class ConformanceCluster implements AutoCloseable {
 
     void kill(String node) {
         nodes.killIfRunning(node);
+    }
+
+    /** Restarts the node as a process if it is embedded. */
+    void makePausable(String node) {
+        nodes.requireProcess(node);
+    }
+
+    void whilePaused(String node, Runnable work) {
+        nodes.pause(node);
+        try {
+            work.run();
+        } finally {
+            nodes.resume(node);
+        }
     }
 
     /** Kills a node, and waits until it serves a write and a read again. */

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class ConformanceFilesTest {
 
-    private static final int RULES = 38;
+    private static final int RULES = 40;
 
     @Test
     void everyRuleHasAScenarioAndAnEditThatBreaksIt() throws IOException {

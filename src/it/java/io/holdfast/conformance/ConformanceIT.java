@@ -48,7 +48,7 @@ class ConformanceIT {
     @BeforeAll
     static void start(@TempDir Path directory) {
         adapters = Adapter.selected();
-        assumeFalse(System.getProperty("holdfast.scenarios", "").matches("histories|mixed|job-results"));
+        assumeFalse(System.getProperty("holdfast.scenarios", "").matches("histories|mixed|copies|job-results"));
         // The proxies cause the faults, so one node suffices, at a fraction of the processor time.
         cluster = new ConformanceCluster(directory, "conformance", 1, Scenario.isThorough() ? 3 : 1);
         cluster.start();

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.fixture.ConcurrentChecks;
+import io.holdfast.linearizability.Verdict;
 import io.holdfast.testing.Eventually;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -30,6 +33,7 @@ class ConformanceTrial {
 
     private static final int ROUND = 20_000;
     private static final int MESSAGES = 100_000;
+    private static final int COPY_ROUNDS = 6;
 
     /** Less than retaining the receipt of each message would take. */
     private static final long GROWTH_BYTES_MAX = 32L * MESSAGES;
@@ -112,22 +116,41 @@ class ConformanceTrial {
     @TestFactory
     @Order(3)
     List<DynamicTest> scenarioFailsIfItsRuleIsBroken() {
-        var python = Adapter.all().stream()
-                .filter(it -> it.name().equals("python-asyncio"))
-                .findFirst()
-                .orElseThrow();
         var checks = new ConcurrentChecks();
         for (var rule : BrokenRule.all()) {
             var scenario = Scenario.named(rule.scenario());
             if (scenario.isSelected()) {
                 checks.add(rule.scenario(), () -> {
-                    var broken = python.with(
-                            "PYTHONPATH", rule.applyBelow(cluster.directory()).toString());
+                    var broken = pythonWith(rule);
                     assertThatThrownBy(() -> ScenarioRun.run(cluster, broken, scenario))
                             .hasMessageStartingWith("step " + rule.step() + " ");
                 });
             }
         }
         return checks.tests();
+    }
+
+    private static Adapter pythonWith(BrokenRule rule) throws IOException {
+        var python = Adapter.all().stream()
+                .filter(it -> it.name().equals("python-asyncio"))
+                .findFirst()
+                .orElseThrow();
+        return python.with("PYTHONPATH", rule.applyBelow(cluster.directory()).toString());
+    }
+
+    @Test
+    @Order(4)
+    void longHistoryWithCopiesIsLinearizable() throws Exception {
+        assertThat(CopyHistory.check(cluster, adapters, COPY_ROUNDS)).isInstanceOf(Verdict.Linearizable.class);
+    }
+
+    @Test
+    @Order(5)
+    void historyIsNotLinearizableIfAClientIgnoresInvalidations() throws Exception {
+        var rule = BrokenRule.all().stream()
+                .filter(it -> it.scenario().equals("39-invalidations"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(CopyHistory.check(cluster, List.of(pythonWith(rule)), 1)).isInstanceOf(Verdict.Violation.class);
     }
 }

@@ -139,6 +139,14 @@ final class FaultyProxies implements AutoCloseable {
         faults.add(fault);
     }
 
+    /** Returns a fault that only counts the requests that read cache entries. */
+    ProxyFault observeEntryReads() {
+        var observer = new ProxyFault(
+                JsonPatterns.object(Map.of("proxy", "observe", "match", "^GET caches/.*/entries/|/batch-get$")));
+        add(observer);
+        return observer;
+    }
+
     List<Recorded> requests(String expression) {
         return requests.stream()
                 .filter(it -> JsonPatterns.finds(expression, it.line()))

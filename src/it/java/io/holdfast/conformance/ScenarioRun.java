@@ -62,6 +62,9 @@ final class ScenarioRun implements AutoCloseable {
         if (definition.has("role")) {
             environment.put("HOLDFAST_KEY", cluster.key(definition.get("role").asString()));
         }
+        if (definition.has("ownPrincipal")) {
+            environment.put("HOLDFAST_KEY", cluster.createKey(name, "writer"));
+        }
         if (options.has("keyFile")) {
             options.put(
                     "keyFile",
@@ -150,6 +153,7 @@ final class ScenarioRun implements AutoCloseable {
         switch (kind) {
             case "call" -> variables.set(label, expectResult(start(step, subject), step));
             case "start" -> start(step, subject);
+            case "copy" -> readUntilCopied(step, subject);
             case "await" -> expectResult(JsonPatterns.object(Map.of("id", subject)), step);
             case "see" -> variables.set(label, expectResult(subject, step));
             case "never" ->
@@ -183,6 +187,22 @@ final class ScenarioRun implements AutoCloseable {
             case "writeKey" -> Files.writeString(cluster.directory().resolve(name), subject.asString());
             case "exit" -> assertThat(client.awaitExit()).isEqualTo(subject.asInt());
             default -> throw new IllegalArgumentException("unknown step " + kind);
+        }
+    }
+
+    /** Reads an entry until that needs no request. */
+    private void readUntilCopied(ObjectNode step, JsonNode key) throws IOException, InterruptedException {
+        var requests = proxies.observeEntryReads();
+        long deadline = System.nanoTime() + AdapterProcess.TIMEOUT.toNanos();
+        while (true) {
+            int before = requests.hits();
+            var read = JsonPatterns.object(Map.of("call", "get", "name", name, "key", key, "copies", true));
+            expectResult(client.start(read), step);
+            if (requests.hits() == before) {
+                return;
+            }
+            assertThat(deadline - System.nanoTime()).as("time left for a hit").isPositive();
+            Thread.sleep(20);
         }
     }
 
