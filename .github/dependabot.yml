@@ -23,7 +23,7 @@ updates:
 
   - package-ecosystem: npm
     directories:
-      - /bench/workers
+      - /bench
       - /clients/conformance/frameworks/next
       - /clients/typescript
       - /clients/typescript/test/keyv

@@ -17,9 +17,10 @@ import picocli.CommandLine.TypeConversionException;
 /** The main class of the benchmark. */
 @Command(
         name = "./holdfast bench",
-        description = "Measures fresh three-node clusters on loopback. The default command is: client --parts locks",
+        description = "Measures fresh clusters on loopback. The default command is: client --parts locks",
         subcommands = {
             ClientCommand.class,
+            FeaturesCommand.class,
             WorkersCommand.class,
             FailoverCommand.class,
             RegressionCommand.class,

@@ -9,7 +9,7 @@ import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 
 /**
- * Three nodes of a packaged jar of Holdfast, with default settings.
+ * Nodes of a packaged jar of Holdfast, with default settings.
  *
  * @param name the name in the results
  */
@@ -18,7 +18,6 @@ record HoldfastServer(String name, Path jar, List<String> javaOptions) implement
     /** The name of the system whose results are divided by those of the others. */
     static final String NAME = "holdfast";
 
-    private static final int NODES = 3;
     private static final int READY_SECONDS = 400;
     private static final int LEADER_ATTEMPTS_MAX = 100;
 
@@ -31,15 +30,16 @@ record HoldfastServer(String name, Path jar, List<String> javaOptions) implement
 
     @Override
     public Cluster start(Nodes nodes) throws IOException, InterruptedException {
-        int[] ports = nodes.freePorts(2 * NODES);
+        int size = nodes.size();
+        int[] ports = nodes.freePorts(2 * size);
         var members = new ArrayList<String>();
         var endpoints = new ArrayList<Endpoint>();
-        for (int n = 0; n < NODES; n++) {
+        for (int n = 0; n < size; n++) {
             endpoints.add(Endpoint.loopback(ports[n]));
-            members.add("n%d/127.0.0.1:%d/http://127.0.0.1:%d".formatted(n + 1, ports[NODES + n], ports[n]));
+            members.add("n%d/127.0.0.1:%d/http://127.0.0.1:%d".formatted(n + 1, ports[size + n], ports[n]));
         }
         var runnable = extractJar(nodes.directory().resolve("app"));
-        for (int n = 0; n < NODES; n++) {
+        for (int n = 0; n < size; n++) {
             nodes.start("n" + (n + 1), command(nodes, runnable, n + 1, ports[n], String.join(",", members)));
         }
         for (Endpoint endpoint : endpoints) {

@@ -5,14 +5,17 @@ import java.io.InterruptedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Sends the requests that prepare and inspect a cluster. None of them is timed. */
+/** Sends requests to a node with the JDK's client. */
 final class Http {
+
+    static final String JSON = "application/json";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final Duration PAUSE = Duration.ofMillis(50);
@@ -28,20 +31,21 @@ final class Http {
 
     static JsonNode get(Endpoint node, String path) throws IOException {
         try {
-            return JsonMapper.shared().readTree(send("GET", node, path));
+            return JsonMapper.shared().readTree(send("GET", node, path, JSON, ""));
         } catch (JacksonException e) {
             throw new IOException(node.authority() + path + " returned no JSON", e);
         }
     }
 
     static void delete(Endpoint node, String path) throws IOException {
-        send("DELETE", node, path);
+        send("DELETE", node, path, JSON, "");
     }
 
     /** Returns the body of a successful response, and repeats the request while the node is unavailable. */
-    private static String send(String method, Endpoint node, String path) throws IOException {
+    static String send(String method, Endpoint node, String path, String type, String body) throws IOException {
         var request = HttpRequest.newBuilder(URI.create(node.url() + path))
-                .method(method, HttpRequest.BodyPublishers.noBody())
+                .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
+                .header("Content-Type", type)
                 .timeout(TIMEOUT)
                 .build();
         for (int attempt = 1; ; attempt++) {

@@ -22,6 +22,8 @@ final class Nodes implements AutoCloseable {
     /** The size of the range of ports. */
     static final int PORTS = 2_500;
 
+    static final int CLUSTER_SIZE = 3;
+
     private static final AtomicInteger NEXT_PORT = new AtomicInteger();
     private static final long STOP_SECONDS = 5;
     private static final int LOG_LINES_SHOWN = 15;
@@ -29,12 +31,18 @@ final class Nodes implements AutoCloseable {
     private final Path directory;
     private final boolean keepFiles;
     private final int firstPort;
+    private final int size;
     private final List<Process> running = new ArrayList<>();
     private final List<List<String>> commands = new ArrayList<>();
     private boolean closed;
 
-    /** Creates a new directory, which is deleted at the end unless the options keep it. */
     Nodes(NodeOptions options, String name) throws IOException {
+        this(options, name, CLUSTER_SIZE);
+    }
+
+    /** Creates a new directory, which is deleted at the end unless the options keep it. */
+    Nodes(NodeOptions options, String name, int size) throws IOException {
+        this.size = size;
         directory = Files.createTempDirectory(Files.createDirectories(options.directory), name + "-");
         keepFiles = options.keepsFiles;
         firstPort = options.firstPort;
@@ -59,6 +67,11 @@ final class Nodes implements AutoCloseable {
             ports[i] = freePort();
         }
         return ports;
+    }
+
+    /** The number of nodes that the cluster is to have. */
+    int size() {
+        return size;
     }
 
     Path directory() {

@@ -7,10 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Three nodes of RabbitMQ without plugins, with an Erlang port mapper and a cookie of their own. */
+/** Nodes of RabbitMQ without plugins, with an Erlang port mapper and a cookie of their own. */
 record RabbitMq() implements Contender {
-
-    static final int NODES = 3;
 
     private static final int READY_SECONDS = 120;
     /** Bypasses Debian's wrapper on the PATH, which switches to the service's user and directories. */
@@ -43,7 +41,7 @@ record RabbitMq() implements Contender {
         nodes.start("epmd", List.of("epmd", "-address", "127.0.0.1", "-port", Integer.toString(mapperPort)));
         var endpoints = new ArrayList<Endpoint>();
         // start sequentially: nodes that start together may each form their own cluster
-        for (int n = 1; n <= NODES; n++) {
+        for (int n = 1; n <= nodes.size(); n++) {
             var endpoint = Endpoint.loopback(nodes.freePort());
             endpoints.add(endpoint);
             nodes.start("n" + n, command(nodes, n, endpoint, mapperPort));

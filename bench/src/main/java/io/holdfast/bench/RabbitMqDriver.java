@@ -35,7 +35,7 @@ final class RabbitMqDriver implements Driver {
         connection = connect(nodes.get(settings.instance() % nodes.size()));
     }
 
-    private static Connection connect(Endpoint node) throws IOException {
+    static Connection connect(Endpoint node) throws IOException {
         var factory = new ConnectionFactory();
         factory.setHost(node.host());
         factory.setPort(node.port());
@@ -98,7 +98,7 @@ final class RabbitMqDriver implements Driver {
         @Override
         public void create() throws IOException {
             Map<String, Object> quorum =
-                    Map.of("x-queue-type", "quorum", "x-quorum-initial-group-size", RabbitMq.NODES);
+                    Map.of("x-queue-type", "quorum", "x-quorum-initial-group-size", Nodes.CLUSTER_SIZE);
             channel.queueDeclare(queue, true, false, false, quorum);
         }
 

@@ -9,12 +9,11 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * A Redis primary with two replicas, all of which sync their log on every write. Redis uses no consensus protocol, so
+ * A Redis primary and its replicas, all of which sync their log on every write. Redis uses no consensus protocol, so
  * it is measured for reference only.
  */
 record Redis() implements Contender {
 
-    private static final int NODES = 3;
     private static final int READY_SECONDS = 30;
     private static final int TIMEOUT_MILLIS = 2_000;
 
@@ -38,12 +37,12 @@ record Redis() implements Contender {
     @Override
     public Cluster start(Nodes nodes) throws IOException, InterruptedException {
         Path program = Programs.onPath("redis-server").orElseThrow();
-        int[] ports = nodes.freePorts(NODES);
+        int[] ports = nodes.freePorts(nodes.size());
         var primary = Endpoint.loopback(ports[0]);
-        for (int n = 0; n < NODES; n++) {
+        for (int n = 0; n < ports.length; n++) {
             nodes.start("n" + (n + 1), command(program, ports[n], n == 0 ? List.of() : replicaOf(primary)));
         }
-        nodes.await("two replicas of Redis", READY_SECONDS, () -> replicasOnline(primary) == NODES - 1);
+        nodes.await("Redis and its replicas", READY_SECONDS, () -> isReady(primary, ports.length - 1));
         return new Cluster(field(report(primary), "redis_version:"), nodes.pids(), List.of(primary));
     }
 
@@ -59,11 +58,10 @@ record Redis() implements Contender {
         return command;
     }
 
-    private static long replicasOnline(Endpoint primary) {
-        return report(primary)
-                .lines()
-                .filter(line -> line.contains("state=online"))
-                .count();
+    private static boolean isReady(Endpoint primary, int replicas) {
+        var report = report(primary);
+        long online = report.lines().filter(line -> line.contains("state=online")).count();
+        return !report.isEmpty() && online == replicas;
     }
 
     private static String report(Endpoint primary) {

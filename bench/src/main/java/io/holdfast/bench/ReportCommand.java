@@ -101,7 +101,7 @@ final class ReportCommand extends ComparisonCommand {
     void prepare() throws IOException, InterruptedException {
         super.prepare();
         if (parts.contains(WORKERS)) {
-            WorkerLoad.installTools();
+            Programs.install();
         }
     }
 

@@ -41,13 +41,14 @@ final class ReportText {
 
     /** Returns a table in Markdown, or nothing if there are no rows. */
     static String table(List<String> head, List<List<String>> rows) {
-        return rows.isEmpty()
-                ? ""
-                : row(head) + "|---".repeat(head.size()) + "|\n"
-                        + rows.stream().map(ReportText::row).collect(Collectors.joining());
+        return rows.isEmpty() ? "" : head(head) + rows.stream().map(ReportText::row).collect(Collectors.joining());
     }
 
-    private static String row(List<String> cells) {
+    static String head(List<String> cells) {
+        return row(cells) + "|---".repeat(cells.size()) + "|\n";
+    }
+
+    static String row(List<String> cells) {
         return "| " + String.join(" | ", cells) + " |\n";
     }
 }

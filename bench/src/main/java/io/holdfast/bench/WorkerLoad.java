@@ -15,7 +15,7 @@ final class WorkerLoad implements Comparison.Load {
     /** Further unacknowledged messages, beyond the concurrency. RabbitMQ's prefetch count is the sum of both. */
     static final List<Integer> PREFETCHES = List.of(0, 200);
 
-    private static final String PYTHON = "target/tools/python/bin/python bench/workers/worker.py";
+    private static final String PYTHON = Programs.PYTHON + " bench/workers/worker.py";
     private static final String NODE = "node bench/workers/worker.mjs";
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final int CONCURRENCY = 16;
@@ -90,11 +90,6 @@ final class WorkerLoad implements Comparison.Load {
                 .flatMap(pair ->
                         PREFETCHES.stream().map(prefetch -> pair.comparison(systems, clients, prefetch, messages)))
                 .toList();
-    }
-
-    static void installTools() throws IOException, InterruptedException {
-        execute("clients/conformance/prepare");
-        execute("npm install --prefix bench/workers --no-package-lock --no-audit");
     }
 
     /** The first fifth of the messages takes the place of the warm-up. The CPU time includes filling the queue. */

@@ -46,6 +46,6 @@ final class WorkersCommand extends ComparisonCommand {
         if (!running.isGiven()) {
             super.prepare();
         }
-        WorkerLoad.installTools();
+        Programs.install();
     }
 }
