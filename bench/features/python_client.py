@@ -4,8 +4,12 @@ import threading
 import uuid
 from contextlib import ExitStack
 
-from holdfast_client import Holdfast
+from holdfast_client import Cache, Holdfast
 from trials import ENTRY, ITEM, TEXT, WAIT_SECONDS, Operation, concurrently, expect, items, serve
+
+
+def hit(cache: Cache, size: int) -> Operation:
+    return lambda: expect(size, entry.value if (entry := cache.get("key")) else "")
 
 
 def handling(holdfast: Holdfast, name: str, bodies: list[str]) -> Operation:
@@ -28,7 +32,7 @@ def handling(holdfast: Holdfast, name: str, bodies: list[str]) -> Operation:
 def rows(feature: str, size: int, stack: ExitStack) -> Operation | None:
     holdfast = stack.enter_context(Holdfast())
     name, text, values = f"{feature}-{size}", TEXT[:size], items("", size)
-    cache = holdfast.cache(name)
+    cache, copies = holdfast.cache(name), holdfast.cache("copied").with_local_copies()
     match feature:
         case "lock":
             return concurrently(size, stack, lambda caller: holdfast.lock(f"{name}/{caller}").release())
@@ -49,9 +53,14 @@ def rows(feature: str, size: int, stack: ExitStack) -> Operation | None:
         case "schedules":
             return lambda: expect(size, holdfast.queue(name).schedules())
         case "hit":
-            return lambda: expect(size, getattr(cache.get("key"), "value", ""))
+            return hit(cache, size)
+        case "copied-hit":
+            copies.set("key", text)
+            return hit(copies, size)
         case "write":
             return lambda: cache.set("key", text)
+        case "copied-write":
+            return lambda: copies.set("key", ENTRY)
         case "load":
             return lambda: cache.get_or_load(uuid.uuid4().hex, lambda: text)
         case "counter":

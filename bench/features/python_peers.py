@@ -49,6 +49,8 @@ def rows(feature: str, size: int, stack: ExitStack) -> Operation | None:
             return lambda: expect(size, client.get("key"))
         case "write":
             return lambda: client.set("key", text)
+        case "copied-write":
+            return lambda: client.set("key", ENTRY)
         case "load":
             return lambda: client.get(key := uuid.uuid4().hex) or client.set(key, text)
         case "counter":

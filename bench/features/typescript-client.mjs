@@ -8,8 +8,9 @@ await serve(async (feature, size, stack) => {
   const holdfast = stack.use(new Holdfast());
   const name = `${feature}-${size}`;
   const text = TEXT.slice(0, size);
-  /** @type {import("../../clients/typescript/dist/index.js").Cache<string>} */
-  const cache = holdfast.cache(name);
+  const cache = /** @type {import("../../clients/typescript/dist/index.js").Cache<string>} */ (
+    feature.startsWith("copied") ? holdfast.cache("copied").withLocalCopies() : holdfast.cache(name)
+  );
   const arrivals = new Arrivals();
 
   /** @param {string} prefix */
@@ -48,8 +49,13 @@ await serve(async (feature, size, stack) => {
       return async () => expect(size, await holdfast.queue(name).schedules());
     case "hit":
       return async () => expect(size, (await cache.get("key"))?.value);
+    case "copied-hit":
+      await cache.set("key", text);
+      return async () => expect(size, (await cache.get("key"))?.value);
     case "write":
       return () => cache.set("key", text);
+    case "copied-write":
+      return () => cache.set("key", ENTRY);
     case "load":
       return () => cache.getOrLoad(randomUUID(), () => text);
     case "counter":

@@ -55,6 +55,8 @@ await serve(async (feature, size, stack) => {
       return async () => expect(size, await redis.get("key"));
     case "write":
       return () => redis.set("key", text);
+    case "copied-write":
+      return () => redis.set("key", ENTRY);
     case "load":
       return async () => {
         const key = randomUUID();
