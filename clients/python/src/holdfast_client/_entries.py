@@ -9,7 +9,7 @@ from urllib.parse import quote
 from ._copy_table import Copy
 from ._errors import HoldfastError, from_problem
 from ._http import Response
-from ._outgoing import batches
+from ._outgoing import batches, json_size
 from ._transport import Request
 from ._values import Content, Duration, Json, Serializer, decoded_by, members, valid_name
 
@@ -94,7 +94,9 @@ def put_batches(contents: dict[str, Content], ttl: Duration | None, tags: Sequen
         {"key": key, "value": base64.b64encode(content.data).decode(), "contentType": content.content_type, **shared}
         for key, content in contents.items()
     ]
-    return batches(items, BATCH_MAX)
+    # Encoding each item only for its size would double the work. The limit of a request leaves room for escapes.
+    fixed = json_size({"key": "", "value": "", "contentType": "", **shared})
+    return batches(items, BATCH_MAX, lambda item: fixed + len(item["key"] + item["contentType"]) + len(item["value"]))
 
 
 def delete_batches(stored: Iterable[str]) -> list[list[Json]]:

@@ -1,7 +1,7 @@
 """Validates and encodes messages in the same way for single sends and for batches."""
 
 import base64
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from copy import deepcopy
 from typing import Any, TypedDict, Unpack
@@ -73,11 +73,17 @@ def as_items(messages: Iterable[object], serializer: Serializer | None) -> list[
     return items
 
 
-def batches(items: list[Json], count_max: int = BATCH_MAX) -> Iterator[list[Json]]:
+def json_size(item: Json) -> int:
+    return len(as_json(item).data)
+
+
+def batches(
+    items: list[Json], count_max: int = BATCH_MAX, size_of: Callable[[Json], int] = json_size
+) -> Iterator[list[Json]]:
     batch: list[Json] = []
     total = 0
     for item in items:
-        size = len(as_json(item).data)
+        size = size_of(item)
         if batch and (len(batch) == count_max or total + size > _BATCH_BYTES):
             yield batch
             batch, total = [], 0
