@@ -107,27 +107,36 @@ final class JsonReader {
 
     private String string() {
         int begin = ++at;
-        while (peek() != '"' && peek() != '\\') {
-            plain();
-        }
-        if (text.charAt(at) == '"') {
+        if (skipPlain() == '"') {
             return text.substring(begin, at++);
         }
-        var result = new StringBuilder(text.substring(begin, at));
-        while (peek() != '"') {
-            result.append(peek() == '\\' ? escaped() : plain());
+        var result = new StringBuilder().append(text, begin, at);
+        while (text.charAt(at) == '\\') {
+            result.append(escaped());
+            begin = at;
+            skipPlain();
+            result.append(text, begin, at);
         }
         at++;
         return result.toString();
     }
 
-    private char plain() {
-        char next = text.charAt(at);
+    /** Advances to the next quote or backslash of a string, and returns it. */
+    private char skipPlain() {
+        int end = at;
+        while (end < text.length() && isPlain(text.charAt(end))) {
+            end++;
+        }
+        at = end;
+        char next = peek();
         if (next < ' ') {
             throw error("a control character in a string must be escaped");
         }
-        at++;
         return next;
+    }
+
+    private static boolean isPlain(char character) {
+        return character >= ' ' && character != '"' && character != '\\';
     }
 
     private char escaped() {
@@ -182,6 +191,9 @@ final class JsonReader {
             }
             digits();
         }
+        if (at == whole && whole - first <= LONG_DIGITS) {
+            return Long.parseLong(text, begin, at, 10);
+        }
         var number = text.substring(begin, at);
         if (at > whole) {
             try {
@@ -189,9 +201,6 @@ final class JsonReader {
             } catch (ArithmeticException | NumberFormatException e) {
                 throw new IllegalArgumentException("invalid JSON: the exponent of " + number + " is too large", e);
             }
-        }
-        if (whole - first <= LONG_DIGITS) {
-            return Long.valueOf(number);
         }
         var large = new BigInteger(number);
         return large.bitLength() < Long.SIZE ? (Number) large.longValue() : large;
@@ -229,9 +238,13 @@ final class JsonReader {
     }
 
     private void skipSpace() {
-        while (at < text.length() && " \t\r\n".indexOf(text.charAt(at)) >= 0) {
+        while (at < text.length() && isSpace(text.charAt(at))) {
             at++;
         }
+    }
+
+    private static boolean isSpace(char character) {
+        return character == ' ' || character == '\t' || character == '\r' || character == '\n';
     }
 
     private char peek() {
