@@ -1,5 +1,7 @@
 // Times the rows of a program for ProgramDriver.java, which describes the commands.
 
+/// <reference types="node" />
+
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";

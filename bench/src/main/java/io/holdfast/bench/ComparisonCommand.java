@@ -68,12 +68,12 @@ abstract class ComparisonCommand implements Callable<Integer> {
     public final Integer call() throws IOException, InterruptedException {
         var wanted = plan();
         checkPrerequisites(wanted);
+        prepare();
         var skipped = missing(systemsOf(wanted));
         skipped.forEach((name, why) -> System.out.println("skipped " + name + ": " + why));
         var comparisons =
                 wanted.stream().map(it -> it.without(skipped.keySet())).toList();
 
-        prepare();
         var file = new ResultFile(Instant.now(), rounds, nodes, MachineDescription.look(nodes.directory), skipped);
         System.out.println(file.machine().text());
         boolean isComplete = false;

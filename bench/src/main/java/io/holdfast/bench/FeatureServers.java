@@ -48,7 +48,8 @@ final class FeatureServers {
 
     String versions() {
         return clusters.entrySet().stream()
-                .map(it -> ReportText.product(it.getKey()) + " " + it.getValue().version().strip())
+                .map(it -> ReportText.product(it.getKey()) + " "
+                        + it.getValue().version().strip())
                 .collect(Collectors.joining(", "));
     }
 }

@@ -14,7 +14,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Times each {@link Feature} through each {@link ClientInterface}, and prints the table. */
-@Command(name = "features", description = "Each feature through each interface on one node, against redis and rabbitmq.")
+@Command(
+        name = "features",
+        description = "Each feature through each interface on one node, against redis and rabbitmq.")
 final class FeaturesCommand implements Callable<Integer> {
 
     private record Column(ClientInterface client, FeatureDriver holdfast, Optional<FeatureDriver> peer) {}

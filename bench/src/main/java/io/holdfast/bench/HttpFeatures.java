@@ -42,7 +42,8 @@ final class HttpFeatures extends LocalDriver {
             case ELECTION ->
                 () -> {
                     var candidacy = Map.of("session", session, "candidate", "http", "value", text);
-                    var term = post("elections/" + name + "/campaign", candidacy).path("term");
+                    var term =
+                            post("elections/" + name + "/campaign", candidacy).path("term");
                     post("elections/" + name + "/resign", Map.of("session", session, "term", term));
                 };
             case MEMBERS -> () -> expect(size, list("groups/" + name, "members"));
@@ -70,7 +71,8 @@ final class HttpFeatures extends LocalDriver {
             case COUNTER -> concurrently(size, _ -> post(entries + "/key/increment", Map.of("by", 1)));
             case READ_MANY -> {
                 var keys = Map.of("keys", keys("", size));
-                yield () -> expect(size, post(entries + "/batch-get", keys).path("items").size());
+                yield () -> expect(
+                        size, post(entries + "/batch-get", keys).path("items").size());
             }
             case WRITE_MANY -> {
                 var items = items("", size);
@@ -104,7 +106,8 @@ final class HttpFeatures extends LocalDriver {
 
     private static Map<String, List<Map<String, String>>> items(String prefix, int count) {
         var keys = keys(prefix, count).stream();
-        return Map.of("items", keys.map(key -> Map.of("key", key, "value", ITEM)).toList());
+        return Map.of(
+                "items", keys.map(key -> Map.of("key", key, "value", ITEM)).toList());
     }
 
     private void create(String queue) throws IOException {

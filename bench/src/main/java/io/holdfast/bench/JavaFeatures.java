@@ -43,7 +43,8 @@ final class JavaFeatures extends LocalDriver {
         return switch (feature) {
             case LOCK -> concurrently(size, caller -> cycle(holdfast.locks().lock(name + "/" + caller)));
             case CONTENDED -> concurrently(size, _ -> cycle(holdfast.locks().lock(name)));
-            case SEMAPHORE -> concurrently(size, _ -> holdfast.semaphore(name).acquire(1).close());
+            case SEMAPHORE ->
+                concurrently(size, _ -> holdfast.semaphore(name).acquire(1).close());
             case ELECTION -> () -> holdfast.election(name).campaign(text).close();
             case MEMBERS -> () -> expect(size, holdfast.group(name).members().size());
             case MESSAGE -> {
@@ -58,7 +59,8 @@ final class JavaFeatures extends LocalDriver {
                 yield () -> sendAndReceive(queue, Collections.nCopies(size, Message.of(Content.text(ITEM))));
             }
             case TOPIC -> () -> holdfast.topic(name).publish(Message.of(Content.text(ENTRY)));
-            case SCHEDULES -> () -> expect(size, holdfast.queue(name).schedules().size());
+            case SCHEDULES ->
+                () -> expect(size, holdfast.queue(name).schedules().size());
             case HIT -> hit(cache, size);
             case COPIED_HIT -> {
                 copies.put(KEY, Content.text(text));

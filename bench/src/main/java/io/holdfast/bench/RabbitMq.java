@@ -11,8 +11,8 @@ import java.util.Optional;
 record RabbitMq() implements Contender {
 
     private static final int READY_SECONDS = 120;
-    /** Bypasses Debian's wrapper on the PATH, which switches to the service's user and directories. */
-    private static final Path DEBIAN_SCRIPT = Path.of("/usr/lib/rabbitmq/bin/rabbitmq-server");
+    /** Not from the PATH, where the script of a distribution switches to the service's user and directories. */
+    private static final Path SCRIPT = Path.of("target/tools/bench/bin/rabbitmq-server");
 
     @Override
     public String name() {
@@ -26,13 +26,7 @@ record RabbitMq() implements Contender {
 
     @Override
     public Optional<String> missing() {
-        return program().isPresent() && Programs.onPath("epmd").isPresent()
-                ? Optional.empty()
-                : Optional.of("no rabbitmq-server and epmd: apt-get install rabbitmq-server");
-    }
-
-    private static Optional<Path> program() {
-        return Optional.of(DEBIAN_SCRIPT).filter(Files::isExecutable).or(() -> Programs.onPath("rabbitmq-server"));
+        return Files.isExecutable(SCRIPT) ? Optional.empty() : Optional.of("no rabbitmq-server: run bench/prepare");
     }
 
     @Override
@@ -87,6 +81,6 @@ record RabbitMq() implements Contender {
                 "RABBITMQ_ADVANCED_CONFIG_FILE=" + directory.resolve("none.config"),
                 "RABBITMQ_CONFIG_FILE=" + Files.writeString(directory.resolve("rabbitmq.conf"), settings),
                 "RABBITMQ_ENABLED_PLUGINS_FILE=" + Files.writeString(directory.resolve("plugins"), "[].\n"),
-                program().orElseThrow().toString());
+                SCRIPT.toAbsolutePath().toString());
     }
 }

@@ -31,7 +31,7 @@ record Redis() implements Contender {
     public Optional<String> missing() {
         return Programs.onPath("redis-server").isPresent()
                 ? Optional.empty()
-                : Optional.of("no redis-server on the PATH: apt-get install redis-server");
+                : Optional.of("no redis-server on the PATH: run bench/prepare");
     }
 
     @Override
@@ -60,7 +60,8 @@ record Redis() implements Contender {
 
     private static boolean isReady(Endpoint primary, int replicas) {
         var report = report(primary);
-        long online = report.lines().filter(line -> line.contains("state=online")).count();
+        long online =
+                report.lines().filter(line -> line.contains("state=online")).count();
         return !report.isEmpty() && online == replicas;
     }
 

@@ -41,7 +41,9 @@ final class ReportText {
 
     /** Returns a table in Markdown, or nothing if there are no rows. */
     static String table(List<String> head, List<List<String>> rows) {
-        return rows.isEmpty() ? "" : head(head) + rows.stream().map(ReportText::row).collect(Collectors.joining());
+        return rows.isEmpty()
+                ? ""
+                : head(head) + rows.stream().map(ReportText::row).collect(Collectors.joining());
     }
 
     static String head(List<String> cells) {

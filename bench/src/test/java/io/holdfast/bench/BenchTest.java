@@ -58,6 +58,18 @@ class BenchTest {
                         assertThat(it.sides()).extracting(Comparison.Side::name).containsExactly(systems.split(" ")));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    features | holdfast redis rabbitmq
+                    features --peers rabbitmq | holdfast rabbitmq
+                    features --rows copied-hit,members --interfaces keyv | holdfast redis
+                    """)
+    void featuresStartOnlyThePeersOfTheirRows(String line, String systems) {
+        assertThat(((FeaturesCommand) parse(line)).systems())
+                .extracting(Contender::name)
+                .containsExactly(systems.split(" "));
+    }
+
     @Test
     void partsRunInTheirOwnOrderAndOnlyTheFirstLocksMeasureTheColdStart() {
         assertThat(plan("client --parts batches,everyday,locks --instances 16,1"))
@@ -128,6 +140,10 @@ class BenchTest {
                     client --clusters=2 --url=http://127.0.0.1:8081 | omit --url
                     workers --warmup=1s | omit --warmup
                     workers --messages=1 | --messages must be from 1000
+                    features --rows=sleep | Invalid value for option '--rows'
+                    features --interfaces=go | Invalid value for option '--interfaces'
+                    features --rounds=0 | --rounds must be from 1
+                    features --peers=etcd | only redis, rabbitmq
                     failover --url=http://127.0.0.1:8081 | Unknown option
                     failover --rounds=0 | --rounds must be from 1
                     regression | --baseline
@@ -148,7 +164,7 @@ class BenchTest {
     @Test
     void documentedCommandsAreValid() throws IOException {
         var pages = new StringBuilder();
-        for (var page : List.of("benchmark.md", "benchmark-method.md", "measurements.md")) {
+        for (var page : List.of("benchmark.md", "measurements.md")) {
             pages.append(Files.readString(ROOT.resolve("docs/internals").resolve(page)));
         }
         var lines = Pattern.compile("\\./holdfast bench([^#`\\n]*)")
