@@ -173,6 +173,9 @@ public final class CronSyntax {
         if (WILDCARDS.contains(field)) {
             return true;
         }
+        if (field.chars().allMatch(Character::isDigit)) { // the usual case needs no second parse
+            return false;
+        }
         var hours = parse("0 " + field + " * * *");
         return IntStream.range(0, FIELD_SIZES.get(HOUR))
                 .mapToObj(hour -> LocalDate.EPOCH.atTime(hour, 0))
