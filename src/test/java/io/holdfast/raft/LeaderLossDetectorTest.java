@@ -3,7 +3,6 @@ package io.holdfast.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.raft.group.LeaderLossDetector;
-import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerResponse.LeaderLoss;
 import io.holdfast.raft.peer.RoundTrips;
 import io.holdfast.testing.Concurrent;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
-import org.springframework.test.util.ReflectionTestUtils;
 
 @Timeout(120)
 @Slow
@@ -68,8 +66,7 @@ class LeaderLossDetectorTest {
             cluster.awaitContact();
             var leader = cluster.awaitLeader();
             var chosen = Collections.max(cluster.others(leader));
-            var connections = (PeerClients) ReflectionTestUtils.getField(cluster.raftNode(chosen), "peerClients");
-            connections.onDisconnect(_ -> {});
+            cluster.raftNode(chosen).parts().peers.clients().onDisconnect(_ -> {});
 
             long begun = System.nanoTime();
             cluster.stop(leader);
@@ -78,6 +75,30 @@ class LeaderLossDetectorTest {
             cluster.awaitLeader();
 
             assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(ELECTION_TIMEOUT.minusSeconds(1));
+        }
+    }
+
+    @Test
+    void aReplicaThatClosesDuringAProbeReportsNoLossAndStartsNoElection() throws IOException {
+        try (var cluster = new LocalCluster(root, 1).startAll()) {
+            var name = cluster.awaitLeader();
+            var node = cluster.raftNode(name);
+            var group = node.group();
+            var division = group.division();
+            var server = node.parts().local.server();
+            long term = division.getInfo().getCurrentTerm();
+            var detector =
+                    new LeaderLossDetector(node::groups, node.parts().peers.clients(), () -> {
+                        cluster.stop(name);
+                        return new Socket();
+                    });
+
+            var report = detector.probe(group, division.getId().toString());
+            server.standForElection(division, division.getId(), term);
+
+            assertThat(cluster.running()).isEmpty();
+            assertThat(report.isLost()).isFalse();
+            assertThat(division.getInfo().getCurrentTerm()).isEqualTo(term);
         }
     }
 

@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +42,7 @@ public final class LeaderLossDetector {
     private static final int LISTEN_MILLIS = 100;
     private static final long RPC_TIMEOUT_MILLIS = 300;
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
+    private static final LeaderLoss NOT_LOST = new LeaderLoss("", false, 0, 0);
     private static final Logger LOG = LoggerFactory.getLogger(LeaderLossDetector.class);
 
     private final Supplier<List<LocalGroup>> groups;
@@ -135,10 +137,15 @@ public final class LeaderLossDetector {
                 || leader == null
                 || !leader.peer().equals(peer)
                 || !isGone(leader.address(), peerClients.roundTrips(), sockets)) {
-            return new LeaderLoss("", false, 0, 0);
+            return NOT_LOST;
+        }
+        TermIndex last;
+        try {
+            last = here.getRaftLog().getLastEntryTermIndex();
+        } catch (IllegalStateException _) {
+            return NOT_LOST; // the replica has been closed
         }
         // A replica that may not lead reports an empty log, so that another becomes the candidate.
-        var last = here.getRaftLog().getLastEntryTermIndex();
         return last == null || !group.state().trust().permits(Duty.LEAD)
                 ? new LeaderLoss(here.getId().toString(), true, 0, -1)
                 : new LeaderLoss(here.getId().toString(), true, last.getTerm(), last.getIndex());

@@ -189,9 +189,19 @@ public final class RatisServer implements AutoCloseable {
 
     /**
      * Starts an election without the usual pre-vote, as if the group's leader had asked for it. Does nothing if this
-     * server follows another leader by now, or the last entry of its log is not of this term.
+     * server follows another leader by now, the last entry of its log is not of this term, or the replica is closed.
      */
     public void standForElection(RaftServer.Division division, RaftPeerId leader, long term) {
+        try {
+            startElection(division, leader, term);
+        } catch (IllegalStateException | UncheckedIOException e) {
+            if (division.getInfo().isAlive()) {
+                throw e;
+            }
+        }
+    }
+
+    private void startElection(RaftServer.Division division, RaftPeerId leader, long term) {
         var group = division.getGroup().getGroupId();
         var last = lastEntry(division);
         if (last == null || last.getTerm() != term) {
