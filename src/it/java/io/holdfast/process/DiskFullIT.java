@@ -80,18 +80,19 @@ class DiskFullIT {
     }
 
     @AfterEach
-    void close() throws IOException, InterruptedException {
+    void close() {
         http.close();
         if (disk != null) {
             takeDiskAway();
         }
     }
 
-    private boolean takeDiskAway() throws IOException, InterruptedException {
+    /** The background threads of an embedded node can outlive it briefly, and keep the disk busy. */
+    private void takeDiskAway() {
         cluster.killIfRunning("n3");
         var full = disk;
         disk = null;
-        return run("umount", full.toString());
+        Eventually.within(TIMEOUT, () -> run("umount", full.toString()));
     }
 
     private static boolean run(String... command) throws IOException, InterruptedException {
@@ -123,7 +124,7 @@ class DiskFullIT {
         sent.addAll(jobs.send("n3", 2, BATCH, PADDING));
         diagnosis.awaitGone(NODE_DOWN);
 
-        assertThat(takeDiskAway()).isTrue();
+        takeDiskAway();
         cluster.wipe("n3");
         cluster.start("n3");
         cluster.awaitReady("n3", TIMEOUT);
