@@ -8,11 +8,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.diagnosis.FindingCode;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.harness.WallClocks;
+import io.holdfast.testing.Eventually;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /** Causes and repairs the findings about schedules. */
 final class ScheduleScenarios {
@@ -47,16 +51,24 @@ final class ScheduleScenarios {
         queue.awaitGone(SCHEDULE_SKIPPING);
     }
 
-    /** The schedule is reported as late for two periods, and then as skipping. */
+    /** The schedule is reported as late for two periods, and then as skipping, so the period is long. */
     static void lateForPausedQueue(ScenarioQueue queue) {
         queue.define(Map.of());
         queue.user().post(queue.path() + "/pause", Map.of("send", true));
-        schedule(queue, Map.of("every", "20s", "overlap", "allow"));
+        Eventually.until(() -> scheduleHourlyFromNow(queue), "each definition arrived after its first occurrence");
         awaitFinding(queue, SCHEDULE_LATE, "is paused: resume it");
 
         queue.user().run("queue", "resume", queue.name());
         queue.awaitGone(SCHEDULE_LATE);
         assertThat(queue.user().get(path(queue)).path("sent").asLong()).isPositive();
+    }
+
+    /** Returns whether the first occurrence is a few seconds from now, rather than an hour later. */
+    private static boolean scheduleHourlyFromNow(ScenarioQueue queue) {
+        var first = OffsetDateTime.now(ZoneOffset.UTC).plusSeconds(5).truncatedTo(ChronoUnit.SECONDS);
+        var cron = "%d %d * * * *".formatted(first.getSecond(), first.getMinute());
+        var defined = schedule(queue, Map.of("cron", cron, "overlap", "allow"));
+        return OffsetDateTime.parse(defined.at("/next/0").asString()).isEqual(first);
     }
 
     static void runBehindEarlierRun(ScenarioQueue queue) {
@@ -94,10 +106,10 @@ final class ScheduleScenarios {
         cluster.names().forEach(node -> WallClocks.set(cluster, node, Duration.ZERO));
     }
 
-    private static void schedule(ScenarioQueue queue, Map<String, ?> timing) {
+    private static JsonNode schedule(ScenarioQueue queue, Map<String, ?> timing) {
         var settings = new HashMap<String, Object>(timing);
         settings.put("message", Map.of("body", 1, "group", "acme"));
-        queue.user().put(path(queue), settings);
+        return queue.user().put(path(queue), settings);
     }
 
     private static String path(ScenarioQueue queue) {
