@@ -21,6 +21,12 @@ public final class ValueCompression {
     /** The minimum saving, in percent, that justifies decompressing the value on every read. */
     private static final int SAVED_PERCENT_MIN = 20;
 
+    /** A large value is compressed only if a sample is: this many pieces, at even distances. */
+    private static final int SAMPLE_PIECES = 8;
+
+    private static final int PIECE_BYTES = 4_096;
+    private static final int SAMPLED_BYTES_MIN = 4 * SAMPLE_PIECES * PIECE_BYTES;
+
     private static final int PERCENT = 100;
     private static final int USUAL_RATIO = 4;
 
@@ -33,10 +39,21 @@ public final class ValueCompression {
         if (!type.chars().allMatch(c -> c >= 0x20 && c < 0x7f)) {
             throw ProblemException.badRequest("a content type must be printable ASCII");
         }
-        var deflated = value.length < DEFLATED_BYTES_MIN ? null : deflate(value);
+        var deflated = isWorthTrying(value) ? deflate(value) : null;
         return RequestInput.valid(() -> deflated == null
                 ? new EntryContent(type, false, new Payload(value))
                 : new EntryContent(type, true, new Payload(deflated)));
+    }
+
+    private static boolean isWorthTrying(byte[] value) {
+        if (value.length < SAMPLED_BYTES_MIN) {
+            return value.length >= DEFLATED_BYTES_MIN;
+        }
+        var sample = ByteBuffer.allocate(SAMPLE_PIECES * PIECE_BYTES);
+        for (int piece = 0; piece < SAMPLE_PIECES; piece++) {
+            sample.put(value, piece * (value.length / SAMPLE_PIECES), PIECE_BYTES);
+        }
+        return deflate(sample.array()) != null;
     }
 
     private static byte @Nullable [] deflate(byte[] value) {

@@ -7,6 +7,7 @@ import io.holdfast.cache.CacheLimits;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +31,32 @@ class ValueCompressionTest {
 
         assertThat(content.deflated()).isEqualTo(length >= ValueCompression.DEFLATED_BYTES_MIN);
         assertThat(ValueCompression.plain(content)).isEqualTo(ByteBuffer.wrap(value));
+    }
+
+    /** Compressing all of it would take a buffer of most of its size. */
+    @Test
+    void largeRandomValueIsStoredAsItIsAfterASample() {
+        var value = new byte[CacheLimits.VALUE_BYTES_MAX];
+        new Random(1).nextBytes(value);
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        var unused = ValueCompression.content(TYPE, value);
+
+        long before = threads.getCurrentThreadAllocatedBytes();
+        var content = ValueCompression.content(TYPE, value);
+        long taken = threads.getCurrentThreadAllocatedBytes() - before;
+
+        assertThat(content.deflated()).isFalse();
+        assertThat(taken).isLessThan(value.length / 10);
+    }
+
+    @Test
+    void largeValueIsCompressedAlthoughItsFirstHalfIsRandom() {
+        var value = text(CacheLimits.VALUE_BYTES_MAX);
+        var noise = new byte[value.length / 2];
+        new Random(1).nextBytes(noise);
+        System.arraycopy(noise, 0, value, 0, noise.length);
+
+        assertThat(ValueCompression.content(TYPE, value).deflated()).isTrue();
     }
 
     /** Thousands of values are read each second, most of them far smaller than the limit. */
