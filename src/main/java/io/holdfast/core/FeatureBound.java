@@ -75,6 +75,9 @@ public interface FeatureBound {
     /** The level that adds a change of only the lifetime of a cache entry. */
     int TOUCH = 11;
 
+    /** The level from which a purge starts no sweep in a partition whose entries have none of its tags. */
+    int UNUSED_TAGS = 11;
+
     /** The highest feature level that this version supports. */
     int CURRENT = SAFE_DEFAULTS;
 

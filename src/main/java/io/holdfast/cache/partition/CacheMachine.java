@@ -113,7 +113,7 @@ public final class CacheMachine implements Machine<CacheCommand>, QueryableMachi
             case CacheCommand.Touch touch -> writeCommands.touch(touch);
             case CacheCommand.WriteAll all -> writeCommands.writeAll(all);
             case CacheCommand.DeleteAll all -> writeCommands.deleteAll(all);
-            case CacheCommand.Purge purge -> removalCommands.purge(purge);
+            case CacheCommand.Purge purge -> removalCommands.purge(purge, level);
             case CacheCommand.Clear _ -> removalCommands.clear();
             case CacheCommand.Evict evict -> removalCommands.evict(evict);
             case CacheCommand.DropTombstones drop -> removalCommands.dropTombstones(drop.count());

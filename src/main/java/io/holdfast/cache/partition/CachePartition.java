@@ -11,7 +11,9 @@ import io.holdfast.core.KeyValueStore;
 import io.holdfast.core.Limit;
 import io.holdfast.core.LimitConsumer;
 import io.holdfast.core.UsageReport;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,9 @@ final class CachePartition {
 
     private static final int FLOOR_HEAP_BYTES = 300;
 
+    /** Approximate heap size of the count of a tag, which shares its string with a row. */
+    private static final int TAG_HEAP_BYTES = 48;
+
     final CacheName cache;
     /** The sequence of the step that created this partition; also its id in the key-value store. */
     final long id;
@@ -40,7 +45,10 @@ final class CachePartition {
     CacheSettings settings = CacheSettings.DEFAULT;
     long bytesMax = 1;
 
-    final TreeMap<String, EntryRow> rows = new TreeMap<>();
+    /** Rows of entries by key. Tombstones are kept apart, so that a scan does not slow down after many deletions. */
+    final TreeMap<String, EntryRow> entries = new TreeMap<>();
+
+    private final TreeMap<String, EntryRow> deletions = new TreeMap<>();
     /** Rows of entries, without tombstones; least recently written first. */
     final TreeSet<EntryRow> byVersion = new TreeSet<>(EntryRow.BY_VERSION);
 
@@ -48,6 +56,9 @@ final class CachePartition {
     final TreeSet<EntryRow> dirty = new TreeSet<>(EntryRow.BY_VERSION);
     /** Clean tombstones, which need no write-back; oldest first. */
     final TreeSet<EntryRow> tombstones = new TreeSet<>(EntryRow.BY_VERSION);
+
+    /** The number of rows that have each tag. */
+    private final Map<String, Integer> tagCounts = new LinkedHashMap<>();
 
     final S3Fifo evictionOrder = new S3Fifo(this);
     final TagPurges tagPurges = new TagPurges();
@@ -115,10 +126,11 @@ final class CachePartition {
     /** Adds a row to the indexes. */
     void addToIndexes(EntryRow row) {
         row.due = row.nextDue();
-        rows.put(row.key, row);
+        byKey(row).put(row.key, row);
         kinds[row.kind.ordinal()]++;
         bytes += row.bytes();
         textBytes += textBytes(row);
+        countTags(row, 1);
         if (row.due != EntryRow.NEVER) {
             byDue.add(row);
         }
@@ -135,16 +147,43 @@ final class CachePartition {
 
     /** Removes a row from the indexes. Must be called before the row changes. */
     void removeFromIndexes(EntryRow row) {
-        rows.remove(row.key);
+        byKey(row).remove(row.key);
         kinds[row.kind.ordinal()]--;
         bytes -= row.bytes();
         textBytes -= textBytes(row);
-        byDue.remove(row);
-        byVersion.remove(row);
-        tombstones.remove(row);
+        countTags(row, -1);
+        if (row.due != EntryRow.NEVER) {
+            byDue.remove(row);
+        }
+        (row.isGone() ? tombstones : byVersion).remove(row);
         if (dirty.remove(row)) {
             dirtyBytes -= row.weight();
         }
+    }
+
+    private TreeMap<String, EntryRow> byKey(EntryRow row) {
+        return row.isGone() ? deletions : entries;
+    }
+
+    /** The entry or tombstone of the key; null if there is neither. */
+    @Nullable
+    EntryRow row(String key) {
+        var entry = entries.get(key);
+        return entry == null ? deletions.get(key) : entry;
+    }
+
+    private int rowCount() {
+        return entries.size() + deletions.size();
+    }
+
+    private void countTags(EntryRow row, int change) {
+        for (var tag : row.tags) {
+            tagCounts.merge(tag, change, (count, more) -> count + more == 0 ? null : count + more);
+        }
+    }
+
+    boolean hasTag(String tag) {
+        return tagCounts.containsKey(tag);
     }
 
     private static long textBytes(EntryRow row) {
@@ -157,7 +196,10 @@ final class CachePartition {
 
     /** Approximate heap size. */
     long heapBytes() {
-        return (long) rows.size() * ROW_HEAP_BYTES + (long) tagPurges.size() * FLOOR_HEAP_BYTES + textBytes;
+        return (long) rowCount() * ROW_HEAP_BYTES
+                + (long) tagPurges.size() * FLOOR_HEAP_BYTES
+                + (long) tagCounts.size() * TAG_HEAP_BYTES
+                + textBytes;
     }
 
     void reportUsage(UsageReport report) {
@@ -172,9 +214,9 @@ final class CachePartition {
     }
 
     CacheQueryResult.DisposableRows disposableRows() {
-        int entries = settings.evicts() ? Math.max(0, rows.size() - tombstones.size() - dirty.size()) : 0;
+        int clean = settings.evicts() ? Math.max(0, rowCount() - tombstones.size() - dirty.size()) : 0;
         return new CacheQueryResult.DisposableRows(
-                cache, entries, tombstones.size(), ROW_HEAP_BYTES + textBytes / Math.max(1, rows.size()));
+                cache, clean, tombstones.size(), ROW_HEAP_BYTES + textBytes / Math.max(1, rowCount()));
     }
 
     /** Adds a changed row to the indexes and stores its metadata. */
@@ -192,11 +234,11 @@ final class CachePartition {
     /** Returns the row after applying purges and expiry to it; null if nothing is left. */
     @Nullable
     EntryRow current(String key, CacheStepContext step) {
-        var row = rows.get(key);
+        var row = row(key);
         if (row != null) {
             new EntryExpiry(this).update(row, step);
         }
-        return rows.get(key);
+        return row(key);
     }
 
     /** The sequence of the last purge or clear; {@link EntryRow#NO_VERSION} if there was none. */

@@ -22,7 +22,7 @@ final class EntryExpiry {
         if (!row.isGone()) {
             applyPurges(row, step);
         }
-        while (partition.rows.get(row.key) == row && row.due <= step.millis()) {
+        while (partition.row(row.key) == row && row.due <= step.millis()) {
             pass(row, step);
         }
     }
@@ -136,7 +136,7 @@ final class EntryExpiry {
     void delete(EntryRow row, CacheStepContext step) {
         boolean dirty = partition.isBacked();
         row.missing = false;
-        if (partition.rows.get(row.key) == row) {
+        if (partition.row(row.key) == row) {
             end(row, step, step.sequence(), step.millis(), dirty);
         } else {
             putTombstone(row, step, step.sequence(), step.millis(), dirty);

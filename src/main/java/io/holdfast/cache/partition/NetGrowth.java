@@ -19,7 +19,7 @@ final class NetGrowth {
                 isPositive(partition, List.of(new Item(write.key().key(), write.draft(), write.ifVersion())), true);
             case CacheCommand.WriteAll all -> isPositive(partition, all.items(), all.atomic());
             case CacheCommand.Increment increment -> {
-                var row = partition.rows.get(increment.key().key());
+                var row = partition.row(increment.key().key());
                 yield row == null || row.isGone() || heapBytes(increment.newTags()) > heapBytes(row.tags);
             }
             default -> true;
@@ -30,7 +30,7 @@ final class NetGrowth {
         long heap = 0;
         long disk = 0;
         for (var item : items) {
-            var row = partition.rows.get(item.key());
+            var row = partition.row(item.key());
             if (row == null || row.isGone()) {
                 return true;
             }

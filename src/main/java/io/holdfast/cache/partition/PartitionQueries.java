@@ -33,7 +33,7 @@ final class PartitionQueries {
 
     /** Looks up an entry, and counts the read for eviction. That count is not replicated. */
     static EntryLookup use(@Nullable CachePartition partition, String key, long now) {
-        var row = partition == null ? null : partition.rows.get(key);
+        var row = partition == null ? null : partition.row(key);
         if (row != null) {
             row.addUses(1);
         }
@@ -44,7 +44,7 @@ final class PartitionQueries {
         if (partition == null) {
             return EntryLookup.NO_CACHE;
         }
-        var row = partition.rows.get(key);
+        var row = partition.row(key);
         if (row == null || row.isGone() || isPurged(partition, row)) {
             return EntryLookup.missing(partition.mayBeInStore(row), lastChange(partition, row), partition.touched);
         }
@@ -71,7 +71,7 @@ final class PartitionQueries {
      * null.
      */
     static @Nullable Refused refusal(CachePartition partition, CacheKey key, long ifVersion, long now) {
-        var row = partition.rows.get(key.key());
+        var row = partition.row(key.key());
         if (ifVersion == CacheCommand.ANY_VERSION) {
             return null;
         }
@@ -243,8 +243,8 @@ final class PartitionQueries {
         var last = query.after();
         var prefix = query.prefix() == null ? "" : query.prefix();
         var rest = prefix.compareTo(query.after()) > 0
-                ? partition.rows.tailMap(prefix, true)
-                : partition.rows.tailMap(query.after(), false);
+                ? partition.entries.tailMap(prefix, true)
+                : partition.entries.tailMap(query.after(), false);
         for (var row : rest.values()) {
             if (!row.key.startsWith(prefix)) {
                 break;
@@ -253,7 +253,7 @@ final class PartitionQueries {
                 return new KeyPage(keys, last);
             }
             last = row.key;
-            if (!row.isGone() && !isPurged(partition, row) && (query.tag() == null || row.tags.contains(query.tag()))) {
+            if (!isPurged(partition, row) && (query.tag() == null || row.tags.contains(query.tag()))) {
                 boolean stale = query.marksStale() && freshUntil(partition, row) <= now;
                 keys.add(new KeyMark(row.key, row.version, kindOf(row), row.size, stale));
             }
@@ -268,7 +268,7 @@ final class PartitionQueries {
         var entries = new ArrayList<PrefixEntry>();
         long bytes = 0;
         long due = EntryRow.NEVER;
-        for (var row : partition.rows.tailMap(prefix, true).values()) {
+        for (var row : partition.entries.tailMap(prefix, true).values()) {
             if (!row.key.startsWith(prefix)) {
                 break;
             }

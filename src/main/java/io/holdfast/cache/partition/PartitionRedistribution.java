@@ -39,7 +39,7 @@ final class PartitionRedistribution implements Redistribution {
             if (isCurrent(source)) {
                 applyPurges(source, old.last());
                 var targets = targets(source);
-                source.rows.values().stream().filter(row -> !row.isGone()).forEach(row -> {
+                source.entries.values().forEach(row -> {
                     int group = groups.groupOf(new CacheKey(source.cache, row.key).rooted(), 0);
                     move(row, source, targets.get(group), old.laterMillis());
                 });
@@ -56,7 +56,7 @@ final class PartitionRedistribution implements Redistribution {
     private static void applyPurges(CachePartition source, Stamp last) {
         var step = CacheStepContext.of(last);
         var expiry = new EntryExpiry(source);
-        List.copyOf(source.rows.values()).forEach(row -> expiry.update(row, step));
+        List.copyOf(source.entries.values()).forEach(row -> expiry.update(row, step));
     }
 
     /** The new partitions of the cache, one in each group. */

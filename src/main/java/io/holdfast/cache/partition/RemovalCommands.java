@@ -5,6 +5,7 @@ import io.holdfast.cache.CacheEvent;
 import io.holdfast.cache.CacheResult;
 import io.holdfast.cache.CacheResult.Reason;
 import io.holdfast.cache.CacheResult.Refused;
+import io.holdfast.core.FeatureBound;
 
 /**
  * Applies purges, clears, evictions and timer steps: everything that ends entries of one partition other than deletes.
@@ -19,7 +20,7 @@ final class RemovalCommands {
         this.step = step;
     }
 
-    CacheResult purge(CacheCommand.Purge command) {
+    CacheResult purge(CacheCommand.Purge command, int level) {
         if (!partition.sweep.hasRoom(command.tags().size(), command.summarizes())) {
             return new Refused(Reason.PURGES_MAX, 0);
         }
@@ -29,7 +30,11 @@ final class RemovalCommands {
         }
         partition.sweep.lastPurge = step.sequence();
         partition.counters.purges++;
-        partition.sweep.begin(step);
+        if (level >= FeatureBound.UNUSED_TAGS && command.tags().stream().noneMatch(partition::hasTag)) {
+            partition.sweep.skip();
+        } else {
+            partition.sweep.begin(step);
+        }
         step.emit(new CacheEvent.Purged(partition.cache, command.tags(), command.soft(), step.sequence()));
         return new CacheResult.Purged(step.sequence());
     }

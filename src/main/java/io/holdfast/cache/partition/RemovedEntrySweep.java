@@ -38,6 +38,13 @@ final class RemovedEntrySweep {
         }
     }
 
+    /** Records that the last purge affects no entry. A sweep that is running still starts again for it. */
+    void skip() {
+        if (!isRunning()) {
+            swept = lastPurge;
+        }
+    }
+
     private void restart() {
         target = partition.lastFloor();
         at = new EntryRow("");

@@ -79,7 +79,7 @@ final class S3Fifo {
      */
     synchronized Selection select(List<CopyUse> uses, int lookahead, int minimum) {
         for (var use : uses) {
-            var row = partition.rows.get(use.key());
+            var row = partition.row(use.key());
             if (row != null) {
                 row.addUses(use.hits());
                 row.isHeldByClient |= use.heldByClient();

@@ -44,7 +44,7 @@ final class WriteBackState {
         partition.store = partition.store.written(command.mark());
         var cleaned = new ArrayList<Victim>();
         for (var written : command.rows()) {
-            var row = partition.rows.get(written.key());
+            var row = partition.row(written.key());
             if (row == null || !row.dirty || row.version != written.version()) {
                 continue;
             }

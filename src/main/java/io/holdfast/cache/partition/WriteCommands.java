@@ -319,7 +319,7 @@ final class WriteCommands {
         for (int i = 0; i < found.size(); i++) {
             var item = command.items().get(i);
             if (found.get(i).refused() == null) {
-                put(item.key(), partition.rows.get(item.key()), item.draft());
+                put(item.key(), partition.row(item.key()), item.draft());
             }
         }
         return new CacheResult.Batched(found, true, partition.isCrowded());
@@ -357,7 +357,7 @@ final class WriteCommands {
         for (int i = 0; i < found.size(); i++) {
             var item = command.items().get(i);
             if (found.get(i).refused() == null) {
-                remove(item.key(), partition.rows.get(item.key()));
+                remove(item.key(), partition.row(item.key()));
             }
         }
         return new CacheResult.Batched(found, true, partition.isCrowded());

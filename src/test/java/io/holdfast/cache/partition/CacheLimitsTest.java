@@ -114,7 +114,7 @@ class CacheLimitsTest {
     @Test
     void purgesBeyondTheLimitAreRefusedUntilEarlierOnesAreSwept() {
         var fixture = new CacheFixture();
-        fixture.written("alice", "1", "people");
+        fixture.written("alice", "1", "people", "tag0");
         for (int i = 0; i < CacheLimits.FLOORS_MAX; i++) {
             fixture.ask(new Purge(CacheFixture.USERS, List.of("tag" + i), true));
         }

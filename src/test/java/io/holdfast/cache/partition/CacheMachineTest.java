@@ -32,8 +32,10 @@ import io.holdfast.cache.CacheSettings;
 import io.holdfast.cache.CacheSettings.Backing;
 import io.holdfast.cache.EntryContent;
 import io.holdfast.cache.Freshness;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.InMemoryKeyValueStore;
 import io.holdfast.core.Payload;
+import io.holdfast.core.Stamp;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -268,6 +270,37 @@ class CacheMachineTest {
 
         assertThat(small.write("key4", large)).isEqualTo(new Refused(Reason.FULL, 0));
         assertThat(small.write("key2", newEntry("less", MINUTE))).isInstanceOf(Written.class);
+    }
+
+    @Test
+    void purgeStartsASweepOnlyIfAnEntryHasTheTag() {
+        fixture.written("alice", "1", "people", "former");
+        fixture.written("bob", "1", "people");
+        fixture.written("alice", "2");
+        long basis = fixture.see("carol").basis();
+
+        fixture.ask(new Purge(USERS, List.of("former", "unused"), false));
+
+        assertThat(fixture.pass(0)).isZero();
+        assertThat(fixture.fill("carol", newEntry("1", MINUTE, "unused"), basis))
+                .isEqualTo(new Refused(Reason.FILL_VOID, 0));
+        fixture.pass(CacheLimits.FILL_MILLIS_MAX);
+        assertThat(fixture.view().floors()).isZero();
+
+        fixture.ask(new Purge(USERS, List.of("unused", "people"), false));
+        fixture.ask(new Purge(USERS, List.of("unused"), false));
+
+        assertThat(fixture.pass(0)).isPositive();
+        assertThat(fixture.view().present()).isOne();
+    }
+
+    @Test
+    void purgeOfAnUnusedTagStartsASweepWhileTheClusterHasEarlierReleases() {
+        var purge = new Purge(USERS, List.of("unused"), false);
+
+        fixture.machine().apply(new Stamp(fixture.sequence() + 1, fixture.now()), purge, FeatureBound.UNUSED_TAGS - 1);
+
+        assertThat(fixture.view().sweeping()).isTrue();
     }
 
     @Test

@@ -169,7 +169,7 @@ final class NaiveCache {
 
     /** Mixes the rules of old and new log entries. */
     static int levelAt(Stamp step) {
-        return step.sequence() % 2 == 0 ? FeatureBound.FIRST : FeatureBound.ISOLATION;
+        return step.sequence() % 2 == 0 ? FeatureBound.FIRST : FeatureBound.CURRENT;
     }
 
     CacheResult apply(CacheCommand command) {
