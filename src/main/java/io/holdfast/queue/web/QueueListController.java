@@ -18,12 +18,12 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -106,7 +106,7 @@ class QueueListController {
                     Page.cursorAfter(page.size() < rows ? null : page.getLast().queue());
             return new QueuePageView(views(page, stats, Set.of()), cursor, null, null);
         }
-        var filter = matcher(search == null ? "" : search);
+        Predicate<QueueDefinition> filter = search == null ? _ -> true : matcher(search);
         var matches = read(prefix, subscribed, null, Integer.MAX_VALUE).stream()
                 .filter(filter)
                 .toList();
@@ -144,11 +144,18 @@ class QueueListController {
             int rows,
             boolean stats) {
         var statistic = order.statistic();
-        var values = statistic == null ? QueueRanker.Measurement.NONE : ranker.measure(queues, statistic);
-        var sorted = new TreeMap<QueueOrder.Position, QueueDefinition>(order.comparator());
-        queues.forEach(queue -> sorted.put(order.position(queue, values.of(queue)), queue));
-        var rest = before == null ? sorted : sorted.tailMap(order.advance(before, sorted.keySet()), false);
-        var page = rest.entrySet().stream().limit(rows).toList();
+        var values = statistic == null
+                ? QueueRanker.Measurement.NONE
+                : before == null ? ranker.measure(queues, statistic) : ranker.recent(queues, statistic);
+        var comparator = order.comparator();
+        var rest = new ArrayList<Map.Entry<QueueOrder.Position, QueueDefinition>>(queues.size());
+        queues.forEach(queue -> rest.add(Map.entry(order.position(queue, values.of(queue)), queue)));
+        if (before != null) {
+            var last = order.advance(before, rest.stream().map(Map.Entry::getKey));
+            rest.removeIf(entry -> comparator.compare(entry.getKey(), last) <= 0);
+        }
+        rest.sort(Map.Entry.comparingByKey(comparator));
+        var page = rest.stream().limit(rows).toList();
         return new QueuePageView(
                 views(page.stream().map(Map.Entry::getValue).toList(), stats, values.remoteGroups()),
                 rest.size() > rows ? order.cursorAfter(page.getLast().getKey()) : null,

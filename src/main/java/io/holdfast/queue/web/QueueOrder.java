@@ -6,11 +6,11 @@ import io.holdfast.web.Page;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,12 +92,11 @@ record QueueOrder(String sort, @Nullable QueueStatistic statistic) {
     }
 
     /** Moves the position of a cursor along with its queue if the order is by age, since all ages grow between pages. */
-    Position advance(Position before, Collection<Position> current) {
+    Position advance(Position before, Stream<Position> current) {
         if (statistic == null || !statistic.isAge() || before.number() == 0) {
             return before;
         }
-        return current.stream()
-                .filter(now -> now.name().equals(before.name()) && now.number() > before.number())
+        return current.filter(now -> now.name().equals(before.name()) && now.number() > before.number())
                 .findAny()
                 .orElse(before);
     }

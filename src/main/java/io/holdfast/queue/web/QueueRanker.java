@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Measures one statistic of many queues, with at most one request for each data group that has no local replica. */
@@ -24,6 +25,7 @@ import org.springframework.stereotype.Component;
 final class QueueRanker {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final long REUSE_NANOS = Duration.ofSeconds(1).toNanos();
 
     /**
      * The values of a statistic.
@@ -43,9 +45,12 @@ final class QueueRanker {
 
     private record LocalValues(Map<Long, Long> byBirth, Set<String> missingGroups) {}
 
+    private record Latest(List<QueueDefinition> queues, QueueStatistic statistic, Measurement values, long nanos) {}
+
     private final CoordinationGroup coordinationGroup;
     private final ShardRouter shardRouter;
     private final NodeQueries.NodeQuery<LocalValues> query;
+    private volatile @Nullable Latest latest;
 
     QueueRanker(CoordinationGroup coordinationGroup, ShardRouter shardRouter, NodeQueries queries) {
         this.coordinationGroup = coordinationGroup;
@@ -53,7 +58,23 @@ final class QueueRanker {
         query = queries.register(NodeChannels.Channel.QUEUE_RANKING, LocalValues.class, this::answer);
     }
 
+    /**
+     * Measures for a page after the first, unless these queues have just been measured. Ages are always measured,
+     * because they must not be older than the cursor, which another node may have issued.
+     */
+    Measurement recent(List<QueueDefinition> queues, QueueStatistic statistic) {
+        var last = latest;
+        return last != null
+                        && System.nanoTime() - last.nanos() < REUSE_NANOS
+                        && last.statistic() == statistic
+                        && !statistic.isAge()
+                        && last.queues().equals(queues)
+                ? last.values()
+                : measure(queues, statistic);
+    }
+
     Measurement measure(List<QueueDefinition> queues, QueueStatistic statistic) {
+        long start = System.nanoTime();
         var local = readLocal(queues, statistic, _ -> true);
         var missing = shardRouter.groups().stream()
                 .filter(group -> local.missingGroups().contains(group.name()))
@@ -67,7 +88,9 @@ final class QueueRanker {
             reply.orElse(Map.of()).forEach((birth, value) -> values.merge(birth, value, statistic::combine));
             (reply.isPresent() ? remote : unavailable).add(missing.get(i).name());
         }
-        return new Measurement(values, remote, unavailable);
+        var measurement = new Measurement(values, remote, unavailable);
+        latest = new Latest(queues, statistic, measurement, start);
+        return measurement;
     }
 
     private Optional<Map<Long, Long>> askLeader(DataGroup group, QueueStatistic statistic) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cluster.NodeMessenger;
 import io.holdfast.core.Payload;
 import io.holdfast.queue.service.ShardRouter;
+import io.holdfast.testing.Eventually;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
 import io.holdfast.web.InMemoryCoordinationGroup;
@@ -51,6 +52,30 @@ class QueueRankerTest {
         public void receive(UnaryOperator<Payload> answers) {
             handler = answers;
         }
+    }
+
+    @Test
+    void laterPageIsMeasuredAgainForOtherQueuesAnotherStatisticOrAfterASecond(
+            @Autowired InMemoryCoordinationGroup coordination,
+            @Autowired QueueRanker ranker,
+            @Autowired ShardRouter router,
+            @LocalServerPort int port) {
+        coordination.lead();
+        var http = new Http(port);
+        var name = "ranked-" + UUID.randomUUID();
+        http.put("/api/v1/queues/" + name, "{}");
+        http.post("/api/v1/queues/" + name + "/messages", "{}");
+        var queue = router.existing(name);
+        var unused = ranker.measure(List.of(), QueueStatistic.READY);
+
+        assertThat(ranker.recent(List.of(queue), QueueStatistic.READY).of(queue))
+                .isOne();
+        assertThat(ranker.recent(List.of(queue), QueueStatistic.IN_FLIGHT).of(queue))
+                .isZero();
+
+        http.post("/api/v1/queues/" + name + "/receive", "{}");
+        Eventually.until(
+                () -> ranker.recent(List.of(queue), QueueStatistic.IN_FLIGHT).of(queue) == 1);
     }
 
     @Test
