@@ -7,14 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Three nodes of RabbitMQ without plugins, with an Erlang port mapper and a cookie of their own. */
+/** Nodes of RabbitMQ without plugins, with an Erlang port mapper and a cookie of their own. */
 record RabbitMq() implements Contender {
 
-    static final int NODES = 3;
-
     private static final int READY_SECONDS = 120;
-    /** Bypasses Debian's wrapper on the PATH, which switches to the service's user and directories. */
-    private static final Path DEBIAN_SCRIPT = Path.of("/usr/lib/rabbitmq/bin/rabbitmq-server");
+    /** Not from the PATH, where the script of a distribution switches to the service's user and directories. */
+    private static final Path SCRIPT = Path.of("target/tools/bench/bin/rabbitmq-server");
 
     @Override
     public String name() {
@@ -28,13 +26,7 @@ record RabbitMq() implements Contender {
 
     @Override
     public Optional<String> missing() {
-        return program().isPresent() && Programs.onPath("epmd").isPresent()
-                ? Optional.empty()
-                : Optional.of("no rabbitmq-server and epmd: apt-get install rabbitmq-server");
-    }
-
-    private static Optional<Path> program() {
-        return Optional.of(DEBIAN_SCRIPT).filter(Files::isExecutable).or(() -> Programs.onPath("rabbitmq-server"));
+        return Files.isExecutable(SCRIPT) ? Optional.empty() : Optional.of("no rabbitmq-server: run bench/prepare");
     }
 
     @Override
@@ -43,7 +35,7 @@ record RabbitMq() implements Contender {
         nodes.start("epmd", List.of("epmd", "-address", "127.0.0.1", "-port", Integer.toString(mapperPort)));
         var endpoints = new ArrayList<Endpoint>();
         // start sequentially: nodes that start together may each form their own cluster
-        for (int n = 1; n <= NODES; n++) {
+        for (int n = 1; n <= nodes.size(); n++) {
             var endpoint = Endpoint.loopback(nodes.freePort());
             endpoints.add(endpoint);
             nodes.start("n" + n, command(nodes, n, endpoint, mapperPort));
@@ -89,6 +81,6 @@ record RabbitMq() implements Contender {
                 "RABBITMQ_ADVANCED_CONFIG_FILE=" + directory.resolve("none.config"),
                 "RABBITMQ_CONFIG_FILE=" + Files.writeString(directory.resolve("rabbitmq.conf"), settings),
                 "RABBITMQ_ENABLED_PLUGINS_FILE=" + Files.writeString(directory.resolve("plugins"), "[].\n"),
-                program().orElseThrow().toString());
+                SCRIPT.toAbsolutePath().toString());
     }
 }

@@ -43,11 +43,14 @@ final class ReportText {
     static String table(List<String> head, List<List<String>> rows) {
         return rows.isEmpty()
                 ? ""
-                : row(head) + "|---".repeat(head.size()) + "|\n"
-                        + rows.stream().map(ReportText::row).collect(Collectors.joining());
+                : head(head) + rows.stream().map(ReportText::row).collect(Collectors.joining());
     }
 
-    private static String row(List<String> cells) {
+    static String head(List<String> cells) {
+        return row(cells) + "|---".repeat(cells.size()) + "|\n";
+    }
+
+    static String row(List<String> cells) {
         return "| " + String.join(" | ", cells) + " |\n";
     }
 }
