@@ -63,6 +63,7 @@ final class CopyHistory implements AutoCloseable {
     static Verdict check(ConformanceCluster cluster, List<Adapter> adapters, int rounds) throws Exception {
         try (var run = new CopyHistory(cluster)) {
             cluster.require("PUT", "caches/" + run.cache, Map.of("clientCopies", true, "ttl", "0s"));
+            cluster.makePausable(ConformanceCluster.NODES.getFirst()); // before clients spend time on reading
             for (var adapter : adapters) {
                 run.start(adapter);
             }
