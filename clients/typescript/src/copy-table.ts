@@ -3,7 +3,7 @@ import type { Entry } from "./entry.js";
 import { now } from "./waiting.js";
 
 /** Approximate memory of a copy without its key and value. */
-const OVERHEAD_BYTES = 600;
+const OVERHEAD_BYTES = 700;
 
 /** A point in time by both clocks, because the monotonic one stops while the machine is suspended. */
 export class Moment {
