@@ -225,7 +225,7 @@ final class ClusterClient implements AutoCloseable {
             try {
                 var reply = exchange(node, nanos);
                 nodes.onReply(node, request, reply);
-                if (reply.isFromNode() && (reply.status() < 300 || reply.status() == request.accepted)) {
+                if (reply.isFromNode() && request.accepts(reply)) {
                     onDefiniteResponse();
                     return reply;
                 }

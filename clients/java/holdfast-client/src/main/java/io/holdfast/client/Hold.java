@@ -37,6 +37,11 @@ public final class Hold extends Grant {
         return tokens;
     }
 
+    /** Returns the id of the session that holds the locks. */
+    public String session() {
+        return session.id;
+    }
+
     /** Returns the names of the locks. */
     public synchronized Set<String> locks() {
         return tokens.keySet();

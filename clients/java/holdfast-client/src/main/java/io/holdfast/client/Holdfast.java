@@ -163,6 +163,17 @@ public final class Holdfast implements AutoCloseable {
         return ClusterStatus.of(cluster.send(request).json());
     }
 
+    /**
+     * Sends a request to an operation for which this client has no method, such as those for administration. It is retried
+     * like any other, with one idempotency key. A node's definite response is returned even if it is a problem.
+     *
+     * @throws ClusterUnavailableException if no node processes the request in time
+     * @throws OutcomeUnknownException if a change gets no definite response in time
+     */
+    public ApiResponse request(ApiRequest request) throws InterruptedException {
+        return new ApiResponse(cluster.sendInterruptibly(request.toRequest()));
+    }
+
     /** Returns this client's lock and session statistics. No request is sent. */
     public ClientStatistics statistics() {
         return counters.snapshot(context.sessions().isAlive());

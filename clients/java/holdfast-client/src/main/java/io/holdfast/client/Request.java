@@ -13,6 +13,9 @@ import java.util.regex.Pattern;
 /** A request to the cluster, independent of the node that receives it. */
 final class Request {
 
+    /** Accepts every response that a retry would not change. */
+    static final int ANY_STATUS = -1;
+
     /** The characters that HTTP does not allow in a header name. */
     private static final String SEPARATORS = "\"(),/:;<=>?@[\\]{}";
 
@@ -68,6 +71,12 @@ final class Request {
         prefersLeader = isChange && !target.startsWith(QUEUES) && !target.startsWith(TOPICS) && !isForCache();
     }
 
+    static Request of(String method, String target, byte[] body) {
+        var request = new Request(method, target);
+        request.body = body;
+        return request;
+    }
+
     static Request get(String target) {
         return new Request("GET", target);
     }
@@ -85,15 +94,11 @@ final class Request {
     }
 
     static Request put(String target, byte[] body, String contentType) {
-        var request = new Request("PUT", target).header("Content-Type", contentType);
-        request.body = body;
-        return request;
+        return of("PUT", target, body).header("Content-Type", contentType);
     }
 
     static Request post(String target, byte[] body, String contentType) {
-        var request = new Request("POST", target).header("Content-Type", contentType);
-        request.body = body;
-        return request;
+        return of("POST", target, body).header("Content-Type", contentType);
     }
 
     static Request delete(String target) {
@@ -157,6 +162,13 @@ final class Request {
     Request accepting(int status) {
         accepted = status;
         return this;
+    }
+
+    /** Returns whether a node's response is returned instead of retried or thrown. */
+    boolean accepts(Reply reply) {
+        return reply.status() < 300
+                || reply.status() == accepted
+                || (accepted == ANY_STATUS && !reply.isRetryable() && !reply.isMisdirected());
     }
 
     Request held(Duration time) {
