@@ -19,6 +19,7 @@
 
     <modules>
         <module>holdfast-client</module>
+        <module>holdfast-cli</module>
         <module>holdfast-spring-boot-starter</module>
         <module>holdfast-test-server</module>
         <module>holdfast-spring-boot-test</module>

@@ -1,0 +1,96 @@
+package io.holdfast.cli;
+
+import static io.holdfast.cli.core.CommandFailure.misused;
+
+import io.holdfast.cli.core.SharedOptions;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine;
+import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.OverwrittenOptionException;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Parses the arguments of one command with picocli, and refuses those that would be ignored. */
+final class ArgumentParser {
+
+    private ArgumentParser() {}
+
+    /** Sets the shared options, and returns the values for the parameters of the method. */
+    static Object[] parse(Method command, SharedOptions options, List<String> arguments) {
+        var parser = new CommandLine(command)
+                .setExpandAtFiles(false)
+                .setPosixClusteredShortOptionsAllowed(false)
+                .setAllowOptionsAsOptionParameters(true)
+                .setCaseInsensitiveEnumValuesAllowed(true);
+        var parameters = List.copyOf(parser.getCommandSpec().args());
+        parser.addMixin("shared", options);
+        var name = parser.getCommandName();
+        try {
+            var parsed = parser.parseArgs(withTrailingSeparator(arguments).toArray(String[]::new));
+            parsed.matchedOptionsSet().forEach(option -> requireValue(name, option));
+        } catch (ParameterException e) {
+            throw misused(name + ": " + describe(e));
+        }
+        if (!options.format.matches("|json|table")) {
+            throw misused("the output format must be json or table, not '" + options.format + "'");
+        }
+        if (!options.url.isEmpty() && !options.context.isEmpty()) {
+            throw misused("use either --context or --url, not both");
+        }
+        return parameters.stream().map(ArgSpec::getValue).toArray();
+    }
+
+    /** In the last position, {@code --} is an operand. If it were dropped, an empty list of tags would purge a cache. */
+    private static List<String> withTrailingSeparator(List<String> arguments) {
+        var complete = new ArrayList<>(arguments);
+        if (!arguments.isEmpty() && arguments.indexOf("--") == arguments.size() - 1) {
+            complete.add("--");
+        }
+        return complete;
+    }
+
+    /** A value may be a line of a file, with its line break. An unset variable must not pass for a missing filter. */
+    private static void requireValue(String command, OptionSpec option) {
+        if (option.arity().max() > 0
+                && option.originalStringValues().stream().anyMatch(value -> value.matches("\n*"))) {
+            throw misused(command + ": " + option.longestName() + " needs a value");
+        }
+        if (option.getValue() instanceof String value) {
+            option.setValue(value.replaceFirst("\n+\\z", ""));
+        }
+    }
+
+    private static String describe(ParameterException error) {
+        return switch (error) {
+            case UnmatchedArgumentException unmatched
+            when unmatched.isUnknownOption() ->
+                "unknown option '" + unmatched.getUnmatched().getFirst()
+                        + "'; put a name that begins with a dash after --";
+            case UnmatchedArgumentException unmatched ->
+                "unexpected argument '" + unmatched.getUnmatched().getFirst() + "'";
+            case OverwrittenOptionException repeated
+            when repeated.getOverwritten() instanceof OptionSpec option ->
+                option.longestName() + " can be given only once";
+            case MissingParameterException missing -> describeMissing(missing);
+            default -> String.valueOf(error.getMessage());
+        };
+    }
+
+    private static String describeMissing(MissingParameterException error) {
+        // An unknown option may have been meant as the missing operand.
+        var unmatched = error.getCommandLine().getUnmatchedArguments();
+        if (!unmatched.isEmpty()) {
+            return describe(new UnmatchedArgumentException(error.getCommandLine(), unmatched));
+        }
+        return error.getMissing().stream()
+                .map(missing -> missing instanceof OptionSpec option
+                        ? option.longestName() + " needs a value"
+                        : "specify " + missing.paramLabel())
+                .collect(Collectors.joining("; "));
+    }
+}

@@ -1,0 +1,69 @@
+package io.holdfast.cli;
+
+import io.holdfast.cli.core.CommandFailure;
+import io.holdfast.cli.core.Installation;
+import io.holdfast.cli.core.Shell;
+import io.holdfast.cli.core.Signals;
+import java.io.File;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The entry point. The system properties come from the script that starts the jar, and say what Java cannot find out. */
+public final class Main {
+
+    private Main() {}
+
+    public static void main(String[] arguments) {
+        for (var argument : arguments) {
+            if (argument.indexOf('\ufffd') >= 0) { // the JVM has replaced bytes that it could not decode
+                System.err.println("holdfast: an argument is not valid UTF-8; pass binary data on standard input");
+                System.exit(CommandFailure.MISUSED);
+            }
+        }
+        System.exit(new Program(shell(), Installation.STANDALONE).run(List.of(arguments)));
+    }
+
+    private static Shell shell() {
+        var terminal = System.getProperty("holdfast.terminal");
+        if (terminal == null) {
+            terminal = System.console() == null ? "" : "input,output";
+        }
+        var environment = environment();
+        return new Shell(
+                program(environment.getOrDefault("PATH", "")),
+                environment,
+                Path.of("").toAbsolutePath(),
+                new FileInputStream(FileDescriptor.in),
+                new FileOutputStream(FileDescriptor.out),
+                new FileOutputStream(FileDescriptor.err),
+                terminal.contains("input"),
+                terminal.contains("output"),
+                Signals.OF_PROCESS);
+    }
+
+    /** Returns the caller's environment, in which the script has replaced the locale. */
+    private static Map<String, String> environment() {
+        var locale = System.getProperty("holdfast.locale");
+        if (locale == null) {
+            return System.getenv();
+        }
+        var environment = new HashMap<>(System.getenv());
+        environment.compute("LC_ALL", (_, _) -> locale.isEmpty() ? null : locale);
+        return environment;
+    }
+
+    /** Returns the program's name if the shell has found it on the search path, and otherwise its path. */
+    private static List<String> program(String searchPath) {
+        var program = new File(System.getProperty("holdfast.program", "holdfast"));
+        var directories = List.of(searchPath.split(File.pathSeparator));
+        return List.of(
+                program.isAbsolute() && directories.contains(program.getParent())
+                        ? program.getName()
+                        : program.getPath());
+    }
+}

@@ -1,0 +1,2 @@
+/** The commands for locks, sessions, semaphores, elections and member groups. */
+package io.holdfast.cli.lock;

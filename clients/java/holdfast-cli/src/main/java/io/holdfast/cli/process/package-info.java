@@ -1,0 +1,2 @@
+/** Runs a user's command so that it cannot outlive this program unnoticed. */
+package io.holdfast.cli.process;
