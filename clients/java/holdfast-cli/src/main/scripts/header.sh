@@ -6,23 +6,29 @@ java=$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java") || {
   exit 1
 }
 options="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xms32m -Xlog:disable"
+options="$options -Dpicocli.disable.closures=true -Dpicocli.converters.excludes=java.(sql|time).+"
 
 # Java decodes its arguments by the locale, which is ASCII in cron. Programs that it starts get the caller's locale.
 locale=${LC_ALL-}
 export LC_ALL=C.UTF-8
 
-# An archive of loaded classes shortens each start. It fits only one JDK and one build, so its name has their times.
-archive=${HOLDFAST_CLI_ARCHIVE:-}
-if [ -z "$archive" ]; then
-  cache=${XDG_CACHE_HOME:-${HOME:-/nonexistent}/.cache}/holdfast
-  archive=$cache/cli-$(date -r "$java" +%s)-$(date -r "$0" +%s).aot
-  # A failed training leaves an empty archive, which the JVM ignores, so that it is not repeated.
-  if [ ! -e "$archive" ] && mkdir -p "$cache" 2>/dev/null && true 2>/dev/null >"$archive"; then
-    # shellcheck disable=SC2086 # several options
-    "$java" $options "-XX:AOTCacheOutput=$archive.$$" -cp "$0" io.holdfast.cli.Training </dev/null >/dev/null 2>&1 &&
-      mv -f "$archive.$$" "$archive"
-    find "$cache" -name 'cli-*.aot*' -mtime +7 -exec rm -f {} +
-  fi
+# Writes an archive of the classes that commands load, which shortens each start. If that fails, the archive stays empty,
+# so that the JVM ignores it and the attempt is not repeated. Resolved constants would exclude the classes of picocli.
+# shellcheck disable=SC2086 # several options
+train() {
+  "$java" $options "-XX:DumpLoadedClassList=$archive.loaded" -cp "$0" io.holdfast.cli.Training &&
+    grep -v '^@cp' "$archive.loaded" >"$archive.classes" &&
+    "$java" $options -Xshare:dump "-XX:SharedClassListFile=$archive.classes" "-XX:SharedArchiveFile=$archive.new" -cp "$0" &&
+    mv -f "$archive.new" "$archive"
+  rm -f "$archive".*
+  find "${archive%/*}" -name 'cli-*-*.jsa' -mtime +7 -exec rm -f {} +
+}
+
+# An archive fits only one JDK and one build, so its name has their times.
+archive=${XDG_CACHE_HOME:-${HOME:-/nonexistent}/.cache}/holdfast/cli-$(date -r "$java" +%s)-$(date -r "$0" +%s).jsa
+archive=${HOLDFAST_CLI_ARCHIVE:-$archive}
+if [ ! -e "$archive" ] && (mkdir -p "${archive%/*}" && set -C && : >"$archive") 2>/dev/null; then
+  train </dev/null >/dev/null 2>&1
 fi
 
 terminal=
@@ -32,5 +38,5 @@ checkout=${HOLDFAST_CLI_CHECKOUT:-}
 unset HOLDFAST_CLI_CHECKOUT
 
 # shellcheck disable=SC2086
-exec "$java" $options "-XX:AOTCache=$archive" "-Dholdfast.program=$0" "-Dholdfast.checkout=$checkout" \
+exec "$java" $options "-XX:SharedArchiveFile=$archive" "-Dholdfast.program=$0" "-Dholdfast.checkout=$checkout" \
   "-Dholdfast.terminal=$terminal" "-Dholdfast.locale=$locale" -jar "$0" "$@"
