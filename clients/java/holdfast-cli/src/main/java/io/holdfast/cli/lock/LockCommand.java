@@ -89,6 +89,9 @@ public final class LockCommand {
             @Parameters(index = "1..*", paramLabel = "-- COMMAND") @Nullable List<String> operands)
             throws IOException, InterruptedException {
         var command = invocation.afterSeparator();
+        if (operands == null || command.isEmpty()) {
+            throw misused("lock: missing command; usage: " + invocation.self() + " lock NAME -- COMMAND");
+        }
         if (!command.equals(operands)) {
             throw misused("lock: expected one name, then -- and the command");
         }
@@ -156,17 +159,21 @@ public final class LockCommand {
             CompletableFuture.anyOf(started.exitCode(), loss).join();
             if (!hold.isHeld()) {
                 started.terminate(grace);
-                throw new CommandFailure(
-                        CommandFailure.LOST, "the lock was lost (" + loss.join() + "); the command was terminated");
+                throw lost(loss.join());
             }
             exitCode = started.exitCode().join();
         }
         try {
             hold.close();
-        } catch (GrantLostException _) {
-            throw new CommandFailure(CommandFailure.LOST, "the lock was lost while the command ran");
+        } catch (GrantLostException e) {
+            throw lost(e.loss().detail());
         }
         return exitCode;
+    }
+
+    private static CommandFailure lost(String cause) {
+        return new CommandFailure(
+                CommandFailure.LOST, "the lock was lost while the command ran (" + cause + "); the command has ended");
     }
 
     private synchronized Job start(List<String> command, Shell surroundings, Duration grace)

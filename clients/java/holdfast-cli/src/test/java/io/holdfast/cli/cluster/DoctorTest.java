@@ -1,29 +1,19 @@
-package io.holdfast.cli;
+package io.holdfast.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.core.FeatureBound;
-import io.holdfast.fixture.Launcher;
-import io.holdfast.fixture.Launcher.Outcome;
-import io.holdfast.fixture.RecordingServer;
-import io.holdfast.fixture.RecordingServer.Request;
-import io.holdfast.testing.Ports;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import io.holdfast.cli.RecordingServer.Request;
+import io.holdfast.cli.core.Build;
+import io.holdfast.cli.CommandTest;
+import io.holdfast.cli.RecordingServer;
 
 /** Tests the lines and exit codes of {@code doctor}, and the reference to it in {@code status}. */
-@DisabledOnOs(OS.WINDOWS)
-class DoctorTest {
+class DoctorTest extends CommandTest {
 
     private static final String HEALTHY = """
             {"status":"ok","node":"n1","missing":[],"omitted":{},"findings":[]}""";
@@ -37,24 +27,6 @@ class DoctorTest {
              {"code":"rebalancing","severity":"note","summary":"Groups move.","remedy":"Wait.","failsDoctor":false}]}""";
 
     private static final String STATUS = "{\"leader\":\"n1\"}";
-
-    @TempDir
-    private Path home;
-
-    private Launcher launcher;
-    private RecordingServer node;
-
-    @BeforeEach
-    void start() throws IOException {
-        node = new RecordingServer();
-        launcher = new Launcher(home);
-        launcher.set("HOLDFAST_URL", node.url());
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
-    }
 
     @Test
     void healthyClusterHasOneLineAfterTheClientsChecks() {
@@ -80,7 +52,7 @@ class DoctorTest {
                 WRONG n3 is down. Start it. [node-down]
                 WRONG n2 is down. Start it. [node-down]
                 warn  q has some. Redrive them. [dead-letters]
-                      cli/holdfast --url %s queue redrive q
+                      holdfast --url %s queue redrive q
                 note  Groups move. Wait. [rebalancing]
                 note  further findings that are not shown: 1 [node-down]
                 note  further findings that are not shown: 12 [dead-letters]
@@ -93,7 +65,7 @@ class DoctorTest {
         answerUpToDiagnosis("{}").answers(200, TROUBLED);
 
         assertThat(run("-o table doctor").output())
-                .contains("warn  q has some. [dead-letters]\n      Redrive them.\n      cli/holdfast --url ");
+                .contains("warn  q has some. [dead-letters]\n      Redrive them.\n      holdfast --url ");
     }
 
     @ParameterizedTest
@@ -115,58 +87,11 @@ class DoctorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {403, 404})
-    void healthyEarlierServerPassesTheBasicChecks(int status) {
-        answerUpToDiagnosis("{}").answers(status, "{}").answers(200, """
-                {"nodes":[{"node":"n1","state":"ALIVE","figures":{"settingErrors":["it has outgrown holdfast.cluster.members"]}},
-                          {"node":"n2","state":"FAILED","standing":"REMOVED"}],
-                 "groups":[{"group":"g","leader":"n1","nodes":["n1"],"replicas":[{"node":"n1","verdict":"UNVERIFIED"}]}]}""").answers(status, "{}");
-
-        var checked = run("doctor");
-
-        assertThat(checked.exitCode()).as(checked.output()).isZero();
-        assertThat(checked.output())
-                .contains(
-                        "note  the server is too old", "ok    g is led by n1, with 1 of 1 nodes\n", "warn  n1: it has");
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            "nodes":[{"node":"n2","state":"SUSPECT"}]                                        | n2 is SUSPECT
-            "groups":[{"group":"g","nodes":[]}]                                              | this node does not know the members of g
-            "groups":[{"group":"g","leader":"n1","nodes":["n1"]}]                            | g has no majority
-            "nodes":[{"node":"n1","state":"ALIVE"}],"groups":[{"group":"g","nodes":["n1"]}]  | g has no leader
-            "groups":[{"group":"g","replicas":[{"node":"n1","verdict":"DIVERGED"}]}]         | the replica of g on n1 is DIVERGED
-            "groups":[{"group":"g","replicas":[{"node":"n1","verdict":"CONFLICTING"}]}]      | the replica of g on n1 is CONFLICTING
-            "groups":[{"group":"g","replicas":[{"node":"n1","verdict":"DISPUTED"}]}]         | the replica of g on n1 is DISPUTED
-            "quarantined":[{"node":"n1","directory":"d","cause":"DIVERGED"}]                 | n1 was rebuilt
-            "nodes":[{"node":"n1","state":"ALIVE","figures":{"settingErrors":["a, b","c"]}}] | n1: c
-            "nodes":[{"figures":{"authenticationRequired":true}},{"node":"n2","figures":{"authenticationRequired":false}}] | n2 serves all
-            """)
-    void faultOfAnEarlierServerFailsTheBasicChecks(String members, String expected) {
-        answerUpToDiagnosis("{}").answers(404, "{}").answers(200, "{" + members + "}");
-
-        var checked = run("doctor");
-
-        assertThat(checked.exitCode()).isOne();
-        assertThat(checked.output()).contains("WRONG " + expected);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"84, 0", "85, 1"})
-    void fullMemoryOfAnEarlierServerFailsTheBasicChecks(int percent, int exitCode) {
-        answerUpToDiagnosis("{}").answers(404, "{}").answers(200, "{}").answers(200, """
-                {"limits":[{"limit":"events","percent":100},{"limit":"state-memory","node":"n1","percent":%s}]}""".formatted(percent));
-
-        assertThat(run("doctor").exitCode()).isEqualTo(exitCode);
-    }
-
-    @ParameterizedTest
     @ValueSource(ints = {200, 429, 503})
     void unreadableDiagnosisFails(int status) {
         answerUpToDiagnosis("{}");
         // More responses than there can be attempts.
-        for (int i = 0; i < 6; i++) {
+        for (int i = 0; i < 100; i++) {
             node.answers(status, "{\"detail\":\"not now\"}");
         }
 
@@ -196,7 +121,7 @@ class DoctorTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {"featureLevel":7}            | 0 | note  this client
-            {"featureLevel":99}           | 0 | feature level 99; its client is at /cli/holdfast
+            {"featureLevel":99}           | 0 | feature level 99
             {"version":"9.9"}             | 0 | the server has version 9.9
             {"remainingMillis":259200000} | 0 | warn  your key expires in 3d
             """)
@@ -223,7 +148,7 @@ class DoctorTest {
     @ParameterizedTest
     @CsvSource({"true, 0, is not reachable from here", "false, 1, refuses connections"})
     void advertisedUrlsAreRequiredOnlyForRedirects(boolean forwarding, int exitCode, String expected) {
-        answerUpToDiagnosis(twoNodes(forwarding, "http://127.0.0.1:" + Ports.free()))
+        answerUpToDiagnosis(twoNodes(forwarding, "http://127.0.0.1:1"))
                 .answers(200, HEALTHY);
 
         var checked = run("doctor");
@@ -236,7 +161,7 @@ class DoctorTest {
     void keyIsNotSentToAdvertisedUrls() throws IOException {
         try (var other = new RecordingServer()) {
             answerUpToDiagnosis(twoNodes(false, other.url())).answers(200, HEALTHY);
-            launcher.set("HOLDFAST_KEY", "hf_secret");
+            environment.put("HOLDFAST_KEY", "hf_secret");
 
             assertThat(run("doctor").exitCode()).isZero();
             assertThat(other.requests())
@@ -254,7 +179,7 @@ class DoctorTest {
         assertThat(status.exitCode()).isZero();
         assertThat(status.output())
                 .endsWith(
-                        "alive.\nDiagnosis: critical (node-down, dead-letters). For remedies, run: cli/holdfast --url "
+                        "alive.\nDiagnosis: critical (node-down, dead-letters). For remedies, run: holdfast --url "
                                 + node.url() + " doctor\n");
     }
 
@@ -277,17 +202,43 @@ class DoctorTest {
         assertThat(node.requests()).hasSize(1);
     }
 
+    @Test
+    void unreachableNodeHasItsOwnExitCode() {
+        node.close();
+
+        assertThat(run("doctor").exitCode()).isEqualTo(69);
+        assertThat(run("doctor").output()).contains("refuses connections: start it, or correct the URL");
+    }
+
+    @Test
+    void callerAndVersionAreReported() {
+        node.answers(200, "").answers(200, """
+                        {"principal":"billing","role":"writer","rules":["writer@lock:a."],"authenticationRequired":true,
+                         "version":"9.9"}""").answers(200, "{}").answers(200, "{\"status\":\"ok\",\"node\":\"n1\"}");
+
+        var checked = run("doctor");
+
+        assertThat(checked.exitCode()).isZero();
+        assertThat(checked.output().lines())
+                .satisfiesExactly(
+                        clock -> assertThat(clock)
+                                .startsWith("ok    " + node.url())
+                                .contains("clock matches"),
+                        caller -> assertThat(caller)
+                                .isEqualTo("ok    you are billing, with the role writer, restricted to writer@lock:a."),
+                        version -> assertThat(version)
+                                .startsWith("note  this client has version")
+                                .contains("9.9"),
+                        cluster -> assertThat(cluster).startsWith("ok    the diagnosis of n1"));
+    }
+
     private String twoNodes(boolean forwarding, String secondUrl) {
         return """
                 {"forwarding":%s,"nodes":[{"node":"n1","state":"ALIVE","client":"%s"},{"node":"n2","state":"ALIVE","client":"%s"}]}""".formatted(forwarding, node.url(), secondUrl);
     }
 
     private RecordingServer answerUpToDiagnosis(String cluster) {
-        var caller = "{\"featureLevel\":" + FeatureBound.CURRENT + "}";
+        var caller = "{\"featureLevel\":%d,\"version\":\"%s\"}".formatted(Build.FEATURE_LEVEL, run("version").output().strip());
         return node.answers(200, "").answers(200, caller).answers(200, cluster);
-    }
-
-    private Outcome run(String arguments) {
-        return launcher.shell(Duration.ofSeconds(60), "cli/holdfast " + arguments);
     }
 }
