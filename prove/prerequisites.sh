@@ -12,7 +12,8 @@ remedy_if_missing() {
     openssl | curl | npm) is_installed "$1" || echo "install $1: apt install $1" ;;
     faketime) compgen -G '/usr/lib/*-linux-gnu/faketime/libfaketimeMT.so.1' >/dev/null || echo "install libfaketime: apt install faketime" ;;
     browser)
-      is_installed chromium || is_installed chromium-browser || is_installed google-chrome || echo "install Chromium: apt install chromium"
+      is_installed chromium-headless-shell || is_installed chromium || is_installed chromium-browser || is_installed google-chrome ||
+        echo "install Chromium: apt install chromium-headless-shell"
       is_installed node || echo "install Node.js 26"
       ;;
     powershell) is_installed pwsh || echo "install PowerShell 7, so that pwsh is on the PATH" ;;
