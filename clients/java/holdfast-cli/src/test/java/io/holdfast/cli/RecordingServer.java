@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -19,6 +20,7 @@ public final class RecordingServer implements AutoCloseable {
 
     private final HttpServer server;
     private final Queue<Response> responses = new ArrayDeque<>();
+    private final Map<String, Queue<Response>> reserved = new HashMap<>();
     private final List<Request> requests = new ArrayList<>();
 
     /** A request; the target is not decoded. */
@@ -56,6 +58,12 @@ public final class RecordingServer implements AutoCloseable {
         return this;
     }
 
+    /** Reserves a response for a target with this part, so that the client's background requests cannot take it. */
+    public synchronized RecordingServer answersAt(String part, int status, String json) {
+        reserved.computeIfAbsent(part, _ -> new ArrayDeque<>()).add(new Response(status, json, Map.of(), 0));
+        return this;
+    }
+
     /** Queues a successful response whose connection is closed after this part of its body. */
     public synchronized RecordingServer truncates(String part, Map<String, String> headers) {
         responses.add(new Response(200, part, headers, 1));
@@ -83,7 +91,12 @@ public final class RecordingServer implements AutoCloseable {
                     exchange.getRequestURI().toString(),
                     Map.copyOf(exchange.getRequestHeaders()),
                     body));
-            response = responses.isEmpty() ? new Response(200, "{}", Map.of(), 0) : responses.remove();
+            var queue = reserved.entrySet().stream()
+                    .filter(entry -> requests.getLast().target().contains(entry.getKey()))
+                    .map(Map.Entry::getValue)
+                    .findFirst()
+                    .orElse(responses);
+            response = queue.isEmpty() ? new Response(200, "{}", Map.of(), 0) : queue.remove();
         }
         exchange.getResponseHeaders().add("Holdfast-Node", "n1");
         exchange.getResponseHeaders()

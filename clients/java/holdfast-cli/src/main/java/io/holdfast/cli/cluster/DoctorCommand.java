@@ -67,7 +67,7 @@ public final class DoctorCommand {
         if (diagnosis != null && diagnosis.has("status")) {
             Diagnosis.print(diagnosis, checks, invocation);
         } else if (diagnosis != null) {
-            checks.fail("cannot read the diagnosis (the response has no status)");
+            checks.fail("cannot read the diagnosis (" + known(diagnosis, "detail") + ")");
         }
     }
 

@@ -28,7 +28,7 @@ class LockCommandsTest extends CommandTest {
     /** The start of the command becomes the lock's comment, and must not end in a partial character. */
     @Test
     void longCommandIsTruncatedInTheLockComment() {
-        openSession().answers(403, "{}");
+        openSession().answersAt("acquire", 403, "{}");
 
         run("lock", "job", "--", "true", "a\n" + "ü".repeat(300));
 
@@ -38,7 +38,7 @@ class LockCommandsTest extends CommandTest {
     @ParameterizedTest
     @CsvSource({"409, wait-timeout, 75", "409, lock-held, 75", "409, deadlock, 75", "403, forbidden, 77"})
     void refusalDeterminesTheExitCode(int status, String code, int exitCode) {
-        openSession().answers(status, "{\"code\":\"%s\",\"detail\":\"not now\"}".formatted(code));
+        openSession().answersAt("acquire", status, "{\"code\":\"%s\",\"detail\":\"not now\"}".formatted(code));
 
         var refused = run("lock job -- echo running");
 
@@ -48,7 +48,7 @@ class LockCommandsTest extends CommandTest {
 
     @Test
     void longWaitIsDividedIntoSeveralRequests() {
-        openSession().answers(409, "{\"code\":\"wait-timeout\"}").answers(403, "{}");
+        openSession().answersAt("acquire", 409, "{\"code\":\"wait-timeout\"}").answersAt("acquire", 403, "{}");
 
         run("lock job --wait 25m -- true");
 
