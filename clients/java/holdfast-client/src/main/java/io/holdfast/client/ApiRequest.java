@@ -32,7 +32,7 @@ public final class ApiRequest {
         this.target = target;
     }
 
-    /** Sets a header, whose value must be printable ASCII. */
+    /** Sets a header, whose value must be printable ASCII. Only {@code Cache-Tag} may have other characters. */
     public ApiRequest header(String name, String value) {
         headers.put(name, value);
         return this;

@@ -60,7 +60,17 @@ public final class MessageQueue {
 
     /** Returns a view of this queue whose changes to messages, groups and schedules fail once the guard's lock is lost. */
     public MessageQueue guardedBy(Guard guard) {
-        return queues.get(name, guard);
+        return queues.get(new QueueEndpoint(cluster, name, endpoint.consumer(), endpoint.visibility(), guard));
+    }
+
+    /** Returns a view of this queue that receives messages with this visibility timeout, instead of the queue's. */
+    public MessageQueue withVisibility(Duration visibility) {
+        return queues.get(new QueueEndpoint(cluster, name, endpoint.consumer(), visibility, endpoint.guard()));
+    }
+
+    /** Returns a view of this queue that appears under this name among its {@linkplain #consumers() consumers}. */
+    public MessageQueue asConsumer(String consumer) {
+        return queues.get(new QueueEndpoint(cluster, name, consumer, endpoint.visibility(), endpoint.guard()));
     }
 
     /**

@@ -9,14 +9,21 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the requests of one queue, each for a single caller.
  *
  * @param consumer the name under which this client receives
+ * @param visibility the visibility timeout of its receives, or null for that of the queue
  * @param guard the precondition of every request, or null
  */
-record QueueEndpoint(ClusterClient cluster, String name, String consumer, Guard guard) implements Destination<String> {
+record QueueEndpoint(
+        ClusterClient cluster,
+        String name,
+        String consumer,
+        @Nullable Duration visibility,
+        Guard guard) implements Destination<String> {
 
     private static final Duration POLL_MAX = Duration.ofSeconds(20);
 
@@ -129,6 +136,9 @@ record QueueEndpoint(ClusterClient cluster, String name, String consumer, Guard 
     Request receiveRequest(List<String> acknowledged, Map<String, ?> limits) {
         var options = new LinkedHashMap<String, Object>(limits);
         options.put("consumer", consumer);
+        if (visibility != null) {
+            options.put("visibility", Request.duration(visibility));
+        }
         var request = acknowledged.isEmpty()
                 ? Request.post(path("/receive"), options)
                 : Request.post(path("/settle"), Map.of("acks", acknowledged, "receive", options));

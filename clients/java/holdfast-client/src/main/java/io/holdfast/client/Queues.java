@@ -8,7 +8,7 @@ import java.util.function.Function;
 /** The parts of a client that its queue and topic handles share. */
 final class Queues {
 
-    /** The shared requests of one queue, under one guard or none. */
+    /** The shared requests of one view of a queue. */
     record Shared(
             QueueEndpoint endpoint,
             SharedSends<String> sends,
@@ -35,13 +35,13 @@ final class Queues {
     }
 
     MessageQueue get(String name) {
-        return get(name, null);
+        return get(new QueueEndpoint(cluster, name, consumer, null, null));
     }
 
-    MessageQueue get(String name, Guard guard) {
+    MessageQueue get(QueueEndpoint view) {
         var shared = shared(
                 inUse,
-                new QueueEndpoint(cluster, name, consumer, guard),
+                view,
                 endpoint -> new Shared(
                         endpoint,
                         new SharedSends<>(endpoint, background),

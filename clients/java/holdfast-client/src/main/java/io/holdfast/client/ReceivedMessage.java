@@ -149,7 +149,8 @@ public final class ReceivedMessage {
         delivery.stop();
     }
 
-    String receipt() {
+    /** Returns the receipt, with which another program can settle this delivery through the HTTP API. */
+    public String receipt() {
         return message.text("receipt");
     }
 

@@ -271,7 +271,8 @@ final class Request {
                 throw new IllegalArgumentException("the header name \"" + name
                         + "\" must be printable ASCII without spaces and without " + SEPARATORS);
             }
-            if (!consistsOf(value, next -> (next >= ' ' && next <= '~') || next == '\t')) {
+            boolean isUtf8 = name.equals("Cache-Tag"); // other headers have their text percent-encoded
+            if (!consistsOf(value, next -> (next >= ' ' && next <= '~') || next == '\t' || (isUtf8 && next >= 0xa0))) {
                 throw new IllegalArgumentException("the value of the header " + name + " must be printable ASCII");
             }
         });
@@ -304,7 +305,7 @@ final class Request {
         if (!method.equals("GET")) {
             append(head, "Content-Length", Integer.toString(content.length));
         }
-        var bytes = head.append("\r\n").toString().getBytes(StandardCharsets.US_ASCII);
+        var bytes = head.append("\r\n").toString().getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(bytes.length + content.length)
                 .put(bytes)
                 .put(content)
