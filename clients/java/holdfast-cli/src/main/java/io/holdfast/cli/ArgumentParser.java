@@ -7,9 +7,11 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
-import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.MethodParam;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.OverwrittenOptionException;
 import picocli.CommandLine.ParameterException;
@@ -27,7 +29,10 @@ final class ArgumentParser {
                 .setPosixClusteredShortOptionsAllowed(false)
                 .setAllowOptionsAsOptionParameters(true)
                 .setCaseInsensitiveEnumValuesAllowed(true);
-        var parameters = List.copyOf(parser.getCommandSpec().args());
+        var own = parser.getCommandSpec().args().stream()
+                .filter(argument -> argument.userObject() instanceof MethodParam)
+                .toList()
+                .iterator();
         parser.addMixin("shared", options);
         var name = parser.getCommandName();
         try {
@@ -42,7 +47,12 @@ final class ArgumentParser {
         if (!options.url.isEmpty() && !options.context.isEmpty()) {
             throw misused("use either --context or --url, not both");
         }
-        return parameters.stream().map(ArgSpec::getValue).toArray();
+        var mixins = parser.getCommandSpec().mixins().values().iterator();
+        return Stream.of(command.getParameters())
+                .map(parameter -> parameter.isAnnotationPresent(Mixin.class)
+                        ? mixins.next().userObject()
+                        : own.next().getValue())
+                .toArray();
     }
 
     /** In the last position, {@code --} is an operand. If it were dropped, an empty list of tags would purge a cache. */
