@@ -1,5 +1,9 @@
 package io.holdfast.cli;
 
+import io.holdfast.cli.cache.CacheCommands;
+import io.holdfast.cli.cache.DeletionCommands;
+import io.holdfast.cli.cache.EntryCommands;
+import io.holdfast.cli.cache.ViewCommands;
 import io.holdfast.cli.cluster.ClusterCommands;
 import io.holdfast.cli.cluster.DoctorCommand;
 import io.holdfast.cli.cluster.EventsCommand;
@@ -7,9 +11,19 @@ import io.holdfast.cli.cluster.StatusCommand;
 import io.holdfast.cli.cluster.VerifyCommand;
 import io.holdfast.cli.core.CommandArea;
 import io.holdfast.cli.core.Installation;
+import io.holdfast.cli.definition.DefinitionsCommands;
 import io.holdfast.cli.lock.LockCommand;
 import io.holdfast.cli.lock.LockInspection;
 import io.holdfast.cli.lock.SessionCommands;
+import io.holdfast.cli.queue.MessageCommands;
+import io.holdfast.cli.queue.MirrorCommands;
+import io.holdfast.cli.queue.QueueCommands;
+import io.holdfast.cli.queue.QueueInspection;
+import io.holdfast.cli.queue.ReceiveCommand;
+import io.holdfast.cli.queue.SendCommand;
+import io.holdfast.cli.schedule.ScheduleCommands;
+import io.holdfast.cli.topic.ListenCommand;
+import io.holdfast.cli.topic.TopicCommands;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.SortedMap;
@@ -27,6 +41,25 @@ final class Catalog {
                     LockCommand.class,
                     LockInspection.class,
                     SessionCommands.class),
+            CommandArea.of(
+                    "Queues",
+                    "queue mirror restore",
+                    QueueCommands.class,
+                    QueueInspection.class,
+                    SendCommand.class,
+                    ReceiveCommand.class,
+                    MessageCommands.class,
+                    MirrorCommands.class),
+            CommandArea.of("Schedules", "schedule", ScheduleCommands.class),
+            CommandArea.of("Topics", "topic", TopicCommands.class, ListenCommand.class),
+            CommandArea.of(
+                    "Caches",
+                    "cache",
+                    CacheCommands.class,
+                    EntryCommands.class,
+                    ViewCommands.class,
+                    DeletionCommands.class),
+            CommandArea.of("Definitions", "definitions", DefinitionsCommands.class),
             CommandArea.of(
                     "Operation",
                     "status node events load regions doctor verify",

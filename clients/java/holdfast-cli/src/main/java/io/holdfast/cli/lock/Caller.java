@@ -4,12 +4,12 @@ import io.holdfast.cli.core.Shell;
 import java.io.IOException;
 import java.util.List;
 
-/** Names the user of this program to others who inspect a lock. */
-final class Caller {
+/** Names the user of this program to others who inspect a lock or a session. */
+public final class Caller {
 
     private Caller() {}
 
-    static String name(Shell shell) {
+    public static String name(Shell shell) {
         return System.getProperty("user.name") + "@" + host(shell);
     }
 

@@ -1,0 +1,2 @@
+/** The commands for caches and their entries. */
+package io.holdfast.cli.cache;

@@ -1,0 +1,2 @@
+/** The commands for the schedules of queues. */
+package io.holdfast.cli.schedule;
