@@ -259,6 +259,19 @@
     </build>
 
     <profiles>
+        <!-- Builds only the jars, as ./holdfast does. -->
+        <profile>
+            <id>quick</id>
+            <properties>
+                <maven.test.skip>true</maven.test.skip>
+                <maven.javadoc.skip>true</maven.javadoc.skip>
+                <maven.source.skip>true</maven.source.skip>
+                <spotless.check.skip>true</spotless.check.skip>
+                <errorprone.checks>-XepDisableAllChecks</errorprone.checks>
+                <nullaway.checks>-Xep:NullAway:OFF</nullaway.checks>
+            </properties>
+        </profile>
+
         <!-- Optional, because the benchmark depends on the clients of other systems. -->
         <profile>
             <id>bench</id>

@@ -34,9 +34,10 @@ fi
 terminal=
 [ ! -t 0 ] || terminal=input
 [ ! -t 1 ] || terminal=$terminal,output
-checkout=${HOLDFAST_CLI_CHECKOUT:-}
-unset HOLDFAST_CLI_CHECKOUT
+# The launcher of a checkout sets these.
+checkout=${HOLDFAST_CLI_CHECKOUT:-} program=${HOLDFAST_CLI_PROGRAM:-$0}
+unset HOLDFAST_CLI_CHECKOUT HOLDFAST_CLI_PROGRAM
 
 # shellcheck disable=SC2086
-exec "$java" $options "-XX:SharedArchiveFile=$archive" "-Dholdfast.program=$0" "-Dholdfast.checkout=$checkout" \
+exec "$java" $options "-XX:SharedArchiveFile=$archive" "-Dholdfast.program=$program" "-Dholdfast.checkout=$checkout" \
   "-Dholdfast.terminal=$terminal" "-Dholdfast.locale=$locale" -jar "$0" "$@"

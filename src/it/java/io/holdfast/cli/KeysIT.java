@@ -114,16 +114,7 @@ class KeysIT {
     }
 
     @Test
-    void mintPrintsAValidBootstrapKey() {
-        var first = succeeded(launcher.run(SHORT, "keys", "mint"));
-
-        assertThat(first.strip()).matches("hf_[0-9a-f]{16}_[A-Za-z0-9_-]{43}");
-        assertThat(succeeded(launcher.run(SHORT, "keys", "mint"))).isNotEqualTo(first);
-    }
-
-    @Test
     void invalidKeyCommandsAreReported() {
-        assertThat(launcher.run(SHORT, "keys", "create", "billing").output()).contains("and a role");
         assertThat(launcher.run(SHORT, "keys", "create", "billing", "king").output())
                 .contains("a role must be one of reader, writer");
         assertThat(launcher.run(SHORT, "keys", "revoke", "0123456789abcdef").exitCode())

@@ -55,6 +55,8 @@ public final class NodeHost implements AutoCloseable {
         }
         var script = Files.write(bin.resolve("java"), new ClassPathResource("embedded/java").getContentAsByteArray());
         Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+        // The command line names its class archive after this time, and would otherwise write one for each host.
+        Files.setLastModifiedTime(script, Files.getLastModifiedTime(real.resolve("bin/java")));
         Thread.ofPlatform().daemon().name("node-host").start(this::accept);
     }
 

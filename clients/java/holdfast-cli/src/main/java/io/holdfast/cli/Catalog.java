@@ -1,5 +1,6 @@
 package io.holdfast.cli;
 
+import io.holdfast.cli.backup.BackupCommands;
 import io.holdfast.cli.cache.CacheCommands;
 import io.holdfast.cli.cache.DeletionCommands;
 import io.holdfast.cli.cache.EntryCommands;
@@ -22,6 +23,9 @@ import io.holdfast.cli.queue.QueueInspection;
 import io.holdfast.cli.queue.ReceiveCommand;
 import io.holdfast.cli.queue.SendCommand;
 import io.holdfast.cli.schedule.ScheduleCommands;
+import io.holdfast.cli.security.AuditCommand;
+import io.holdfast.cli.security.CertsCommand;
+import io.holdfast.cli.security.KeyCommands;
 import io.holdfast.cli.topic.ListenCommand;
 import io.holdfast.cli.topic.TopicCommands;
 import java.lang.reflect.Method;
@@ -60,6 +64,8 @@ final class Catalog {
                     ViewCommands.class,
                     DeletionCommands.class),
             CommandArea.of("Definitions", "definitions", DefinitionsCommands.class),
+            CommandArea.of("Backups", "backup", BackupCommands.class),
+            CommandArea.of("Security", "keys certs audit", KeyCommands.class, CertsCommand.class, AuditCommand.class),
             CommandArea.of(
                     "Operation",
                     "status node events load regions doctor verify",

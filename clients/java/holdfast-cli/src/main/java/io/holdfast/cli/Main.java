@@ -4,6 +4,7 @@ import io.holdfast.cli.core.CommandFailure;
 import io.holdfast.cli.core.Installation;
 import io.holdfast.cli.core.Shell;
 import io.holdfast.cli.core.Signals;
+import io.holdfast.cli.local.Checkout;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -25,7 +26,14 @@ public final class Main {
                 System.exit(CommandFailure.MISUSED);
             }
         }
-        System.exit(new Program(shell(), Installation.STANDALONE).run(List.of(arguments)));
+        System.exit(new Program(shell(), installation()).run(List.of(arguments)));
+    }
+
+    private static Installation installation() {
+        var checkout = System.getProperty("holdfast.checkout", "");
+        return checkout.isEmpty()
+                ? Installation.STANDALONE
+                : new Checkout(Path.of(checkout).toAbsolutePath().normalize());
     }
 
     private static Shell shell() {

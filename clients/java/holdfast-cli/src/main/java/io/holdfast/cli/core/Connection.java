@@ -45,9 +45,10 @@ public record Connection(
             inherited = inherited.orElse(contexts.read(contexts.current()));
         }
         var selected = new Contexts.Context(options.url, readKey(shell, options.keyFile), options.ca).orElse(inherited);
+        boolean isDefault = selected.url().isEmpty();
         return new Connection(
-                selected.url().isEmpty() ? installation.defaultNodes(shell) : nodesOf(selected.url()),
-                selected.key(),
+                isDefault ? installation.defaultNodes(shell) : nodesOf(selected.url()),
+                isDefault && selected.key().isEmpty() ? installation.defaultKey() : selected.key(),
                 selected.ca().isEmpty() ? null : shell.readable(selected.ca()));
     }
 

@@ -1,4 +1,4 @@
-package io.holdfast.cli;
+package io.holdfast.cli.local;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,11 +14,10 @@ import java.util.stream.Stream;
 
 /**
  * Replaces the server in tests of the launcher. It begins to answer the launcher's requests shortly after startup,
- * and prints the archive option and the data group count that it was given. Environment variables select a fault:
+ * and prints the arguments and variables that it was given. Environment variables select a fault:
  *
  * <ul>
  * <li>{@code STUB_NODE=another}: another cluster is using the node's port
- * <li>{@code STUB_NODE=slow}: shutdown takes several seconds
  * <li>{@code STUB_NODE=stuck}: shutdown takes minutes
  * <li>{@code STUB_NODE=refused}: the start fails
  * </ul>
@@ -33,9 +32,7 @@ final class StubNode {
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         boolean another = "another".equals(System.getenv("STUB_NODE"));
-        if ("slow".equals(System.getenv("STUB_NODE"))) {
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> takeTime(SLOW_MILLIS)));
-        } else if ("stuck".equals(System.getenv("STUB_NODE"))) {
+        if ("stuck".equals(System.getenv("STUB_NODE"))) {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> takeTime(STUCK_MILLIS)));
         }
         var node = option("--holdfast.node.id=", arguments);
@@ -47,6 +44,9 @@ final class StubNode {
                         .findFirst()
                         .orElse("none"));
         System.out.println("data groups: " + System.getenv("HOLDFAST_DATA_GROUPS"));
+        System.out.println("arguments: " + String.join(" ", arguments));
+        System.out.println("admin key: " + System.getenv("HOLDFAST_SECURITY_ADMIN_KEY_FILE"));
+        System.out.println("backup: " + System.getenv("HOLDFAST_RESTORE"));
         if ("refused".equals(System.getenv("STUB_NODE"))) {
             System.exit(78);
         }
@@ -79,15 +79,12 @@ final class StubNode {
     /** Creates a fake Java home whose {@code java} runs this class instead of a jar. It accepts only empty archives. */
     static Path javaHome(Path directory) throws IOException {
         var java = Files.createDirectories(directory.resolve("bin")).resolve("java");
-        Files.writeString(directory.resolve("release"), "JAVA_VERSION=\"25\"\n");
         Files.writeString(java, """
                 #!/bin/sh
                 if [ "$1" = -Xshare:on ]; then exec test ! -s "${3#*=}"; fi
-                exec '%s/bin/java' -Xshare:auto -XX:TieredStopAtLevel=1 "$1" -cp '%s' %s "$@"
+                exec '%s/bin/java' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "$1" -cp '%s' %s "$@"
                 """.formatted(
-                        System.getProperty("java.home"),
-                        Path.of("target", "test-classes").toAbsolutePath(),
-                        StubNode.class.getName()));
+                System.getProperty("java.home"), System.getProperty("java.class.path"), StubNode.class.getName()));
         assertExecutable(java);
         return directory;
     }
