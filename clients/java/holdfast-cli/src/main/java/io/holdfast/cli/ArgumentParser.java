@@ -20,12 +20,16 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** Parses the arguments of one command with picocli, and refuses those that would be ignored. */
 final class ArgumentParser {
 
+    /** Replaces the first {@code --}, so that picocli accepts {@code --group=--}. No argument can contain it. */
+    private static final String SEPARATOR = "\0";
+
     private ArgumentParser() {}
 
     /** Sets the shared options, and returns the values for the parameters of the method. */
     static Object[] parse(Method command, SharedOptions options, List<String> arguments) {
         var parser = new CommandLine(command)
                 .setExpandAtFiles(false)
+                .setEndOfOptionsDelimiter(SEPARATOR)
                 .setPosixClusteredShortOptionsAllowed(false)
                 .setAllowOptionsAsOptionParameters(true)
                 .setCaseInsensitiveEnumValuesAllowed(true);
@@ -36,7 +40,7 @@ final class ArgumentParser {
         parser.addMixin("shared", options);
         var name = parser.getCommandName();
         try {
-            var parsed = parser.parseArgs(withTrailingSeparator(arguments).toArray(String[]::new));
+            var parsed = parser.parseArgs(withSeparator(arguments).toArray(String[]::new));
             parsed.matchedOptionsSet().forEach(option -> requireValue(name, option));
         } catch (ParameterException e) {
             throw misused(name + ": " + describe(e));
@@ -55,13 +59,17 @@ final class ArgumentParser {
                 .toArray();
     }
 
-    /** In the last position, {@code --} is an operand. If it were dropped, an empty list of tags would purge a cache. */
-    private static List<String> withTrailingSeparator(List<String> arguments) {
-        var complete = new ArrayList<>(arguments);
-        if (!arguments.isEmpty() && arguments.indexOf("--") == arguments.size() - 1) {
-            complete.add("--");
+    /** In the last position, {@code --} is also an operand. Otherwise an empty list of tags would purge a cache. */
+    private static List<String> withSeparator(List<String> arguments) {
+        var marked = new ArrayList<>(arguments);
+        int at = arguments.indexOf("--");
+        if (at >= 0) {
+            marked.set(at, SEPARATOR);
+            if (at == arguments.size() - 1) {
+                marked.add("--");
+            }
         }
-        return complete;
+        return marked;
     }
 
     /** A value may be a line of a file, with its line break. An unset variable must not pass for a missing filter. */

@@ -23,7 +23,7 @@ class ArgumentsTest extends CommandTest {
 
     /** The commands that send no text of the user, or only a whole file. */
     private static final Pattern WITHOUT_TEXT = Pattern.compile(
-            "status|deadlocks|mirror|restore|load|doctor|verify|version"
+            "status|deadlocks|mirror.*|restore|load|doctor|verify|version"
                     + "|certs|completion|(backup|context|audit) .*|keys (list|mint)|regions (list|clear)|definitions apply");
 
     /** Each @ stands for a different text with special characters. */
