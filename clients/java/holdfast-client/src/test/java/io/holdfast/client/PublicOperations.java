@@ -42,6 +42,13 @@ final class PublicOperations {
                         () -> c.repeating(
                                 () -> assertFalse(c.holdfast.status().node().isEmpty())),
                         () -> {}));
+        tests.put("Holdfast.request(ApiRequest)", c -> {
+            var creation = new ApiRequest("PUT", Request.path("queues", c.name))
+                    .body(Content.jsonText("{}").bytes(), Content.JSON);
+            c.call(
+                    () -> assertEquals(2, c.holdfast.request(creation).status() / 100),
+                    () -> assertEquals(c.name, c.read("queues", "").text("queue")));
+        });
         closes("Holdfast.close()", Holdfast::close);
         closes("Holdfast.close(Duration)", holdfast -> holdfast.close(Duration.ZERO));
         locks();

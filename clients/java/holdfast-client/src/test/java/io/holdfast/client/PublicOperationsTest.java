@@ -17,6 +17,8 @@ class PublicOperationsTest {
 
     /** The classes without access to a cluster, other than records, enums, interfaces and exceptions. */
     private static final Set<Class<?>> LOCAL_CLASSES = Set.of(
+            ApiRequest.class,
+            ApiResponse.class,
             CacheSettings.class,
             EntryOptions.class,
             HoldfastBuilder.class,
@@ -32,7 +34,7 @@ class PublicOperationsTest {
             entry(Candidacy.class, "isLeader"),
             entry(Election.class, "name"),
             entry(Grant.class, "isHeld|onLost"),
-            entry(Hold.class, "guard|locks|mode|token"),
+            entry(Hold.class, "guard|locks|mode|session|token"),
             entry(
                     Holdfast.class,
                     "builder|cache|connect|election|group|locks|queue|requester|requestLimit|semaphore|statistics|topic"),
