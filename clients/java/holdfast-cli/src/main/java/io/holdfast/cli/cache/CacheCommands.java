@@ -43,7 +43,11 @@ public final class CacheCommands {
     @Command(name = "cache create", description = "create a cache, or replace all its settings", footer = SETTINGS)
     public void create(
             @Parameters(paramLabel = "NAME") String name,
-            @Parameters(paramLabel = "SETTINGS", defaultValue = "", description = "JSON: '{\"ttl\":\"5m\"}'")
+            @Parameters(
+                            paramLabel = "SETTINGS",
+                            arity = "0..1",
+                            defaultValue = "",
+                            description = "JSON: '{\"ttl\":\"5m\"}'")
                     String settings)
             throws InterruptedException {
         caches.create(name, settings);
@@ -59,7 +63,8 @@ public final class CacheCommands {
     }
 
     @Command(name = "cache list", description = "list the caches with their sizes; in a pipe, only their names")
-    public void list(@Parameters(paramLabel = "PREFIX", defaultValue = "") String prefix) throws InterruptedException {
+    public void list(@Parameters(paramLabel = "PREFIX", arity = "0..1", defaultValue = "") String prefix)
+            throws InterruptedException {
         if (!output.isForReading()) {
             caches.printNames(target -> target.with("prefix", prefix));
             return;

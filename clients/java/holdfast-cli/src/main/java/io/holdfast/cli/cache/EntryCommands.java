@@ -35,7 +35,7 @@ public final class EntryCommands {
     @Command(name = "cache keys", description = "list the keys of a cache")
     public void keys(
             @Parameters(paramLabel = "NAME") String name,
-            @Parameters(paramLabel = "PREFIX", defaultValue = "") String prefix)
+            @Parameters(paramLabel = "PREFIX", arity = "0..1", defaultValue = "") String prefix)
             throws InterruptedException {
         var target = Target.of("caches", name, "entries").with("limit", 500);
         cluster.forEach(

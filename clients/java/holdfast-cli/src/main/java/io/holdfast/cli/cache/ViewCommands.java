@@ -31,7 +31,7 @@ public final class ViewCommands {
     @Command(name = "cache view", description = "show the entries with this prefix, with their values")
     public void view(
             @Parameters(paramLabel = "NAME") String name,
-            @Parameters(paramLabel = "PREFIX", defaultValue = "") String prefix)
+            @Parameters(paramLabel = "PREFIX", arity = "0..1", defaultValue = "") String prefix)
             throws InterruptedException {
         print(cluster.get(target(name, prefix)));
     }
@@ -39,7 +39,7 @@ public final class ViewCommands {
     @Command(name = "cache watch", description = "show the entries with this prefix now and after every change")
     public void watch(
             @Parameters(paramLabel = "NAME") String name,
-            @Parameters(paramLabel = "PREFIX", defaultValue = "") String prefix)
+            @Parameters(paramLabel = "PREFIX", arity = "0..1", defaultValue = "") String prefix)
             throws InterruptedException {
         var target = target(name, prefix);
         for (var view = cluster.get(target);

@@ -39,7 +39,11 @@ public final class MessageCommands {
     @Command(name = "queue peek", description = "show the first messages, without receiving them")
     public void peek(
             @Parameters(paramLabel = "NAME") String name,
-            @Parameters(paramLabel = "STATE", defaultValue = "all", description = "ready, in-flight, delayed or dead")
+            @Parameters(
+                            paramLabel = "STATE",
+                            arity = "0..1",
+                            defaultValue = "all",
+                            description = "ready, in-flight, delayed or dead")
                     String state)
             throws InterruptedException {
         var target = Target.of("queues", name, "messages")

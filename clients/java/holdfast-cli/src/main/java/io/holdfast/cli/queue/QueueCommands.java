@@ -63,6 +63,7 @@ public final class QueueCommands {
             @Parameters(paramLabel = "NAME") String name,
             @Parameters(
                             paramLabel = "SETTINGS",
+                            arity = "0..1",
                             defaultValue = "",
                             description = "JSON: '{\"shards\":3,\"ttl\":\"1d\"}'")
                     String settings)

@@ -53,7 +53,7 @@ public final class QueueInspection {
             description = "list the queues with their message counts; in a pipe, only their names",
             footer = SORT_KEYS)
     public void list(
-            @Parameters(paramLabel = "PREFIX", defaultValue = "") String prefix,
+            @Parameters(paramLabel = "PREFIX", arity = "0..1", defaultValue = "") String prefix,
             @Option(names = "--search", paramLabel = "WORDS", description = "search names and topics") @Nullable
                     String search,
             @Option(names = "--sort", paramLabel = "KEY", description = "by default, name") @Nullable String sort)

@@ -6,6 +6,7 @@ import io.holdfast.cli.core.CommandFailure;
 import io.holdfast.cli.core.Input;
 import io.holdfast.cli.core.Invocation;
 import io.holdfast.cli.core.Problem;
+import io.holdfast.client.ClusterUnavailableException;
 import io.holdfast.client.HoldfastException;
 import io.holdfast.client.MessageQueue;
 import io.holdfast.client.ReceivedMessage;
@@ -113,11 +114,24 @@ public final class ReceiveCommand {
 
     private ReceivedMessage receiveOne(MessageQueue queue, Duration wait) throws InterruptedException {
         try {
-            return queue.receive(1, wait).stream()
+            return receiveThroughFailover(queue, wait).stream()
                     .findFirst()
                     .orElseThrow(() -> new CommandFailure(CommandFailure.NOTHING, ""));
         } catch (HoldfastException e) {
             throw Problem.of(e).report(invocation, "no message was received from " + queue.name());
+        }
+    }
+
+    /** The client gives up when the wait ends, but retries a receive without a wait like any other request. */
+    private static List<ReceivedMessage> receiveThroughFailover(MessageQueue queue, Duration wait)
+            throws InterruptedException {
+        try {
+            return queue.receive(1, wait);
+        } catch (ClusterUnavailableException e) {
+            if (wait.isZero()) {
+                throw e;
+            }
+            return queue.receive(1, Duration.ZERO);
         }
     }
 

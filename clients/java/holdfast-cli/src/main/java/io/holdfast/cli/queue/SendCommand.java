@@ -29,7 +29,8 @@ public final class SendCommand {
             @Mixin MessageOptions options,
             @Option(names = "--lines", description = "send each line of standard input, without its line break")
                     boolean lines,
-            @Parameters(paramLabel = "BODY", defaultValue = "-", description = MessageOptions.BODY) String body)
+            @Parameters(paramLabel = "BODY", arity = "0..1", defaultValue = "-", description = MessageOptions.BODY)
+                    String body)
             throws IOException, InterruptedException {
         var cluster = invocation.cluster();
         var input = invocation.shell().in();
@@ -39,6 +40,9 @@ public final class SendCommand {
             }
             if (options.id != null) {
                 throw misused("queue send: --id identifies one message, and cannot be used with --lines");
+            }
+            if (invocation.output().isJson()) {
+                throw misused("queue send: --lines prints only the ids; omit -o json");
             }
             new LineSender(invocation, cluster.client().queue(Input.name(name)), options).sendAll(input);
             return;

@@ -38,7 +38,8 @@ public final class TopicCommands {
             @Option(names = "--optional", description = "the topic need not have a subscription") boolean optional,
             @Option(names = "--mandatory", description = "a subscription must match") boolean mandatory,
             @Mixin MessageOptions options,
-            @Parameters(paramLabel = "BODY", defaultValue = "-", description = MessageOptions.BODY) String body)
+            @Parameters(paramLabel = "BODY", arity = "0..1", defaultValue = "-", description = MessageOptions.BODY)
+                    String body)
             throws IOException, InterruptedException {
         var target = Target.of("topics", name, "messages")
                 .with("subject", subject)
@@ -57,7 +58,8 @@ public final class TopicCommands {
     }
 
     @Command(name = "topic list", description = "list the topics that have subscriptions")
-    public void list(@Parameters(paramLabel = "PREFIX", defaultValue = "") String prefix) throws InterruptedException {
+    public void list(@Parameters(paramLabel = "PREFIX", arity = "0..1", defaultValue = "") String prefix)
+            throws InterruptedException {
         var topics = Target.of("topics");
         if (prefix.isEmpty()
                 && cluster.send(topics.with("limit", 1).request("GET")).status() == 403) {

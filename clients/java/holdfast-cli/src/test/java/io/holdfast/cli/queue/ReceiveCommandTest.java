@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.CommandTest;
 import io.holdfast.cli.Program;
+import io.holdfast.cli.RecordingServer;
 import io.holdfast.cli.RecordingServer.Request;
 import io.holdfast.cli.core.Shell;
 import java.io.IOException;
@@ -146,6 +147,40 @@ class ReceiveCommandTest extends CommandTest {
 
         assertThat(run("queue receive q --follow --ack").output())
                 .startsWith("holdfast: q is paused; retrying\nholdfast: q is available again\na\n");
+    }
+
+    @Test
+    void receiveIsRepeatedIfItsWaitEndsDuringAnOutage() {
+        failOneRequest().answers(200, messages("a"));
+
+        assertThat(run("queue receive q --wait 20s --ack")).isEqualTo(new Outcome(0, "a"));
+    }
+
+    @Test
+    void followerKeepsItsAcknowledgementsThroughAnOutage() {
+        node.answers(200, messages("a"));
+        failOneRequest().answers(404, GONE);
+
+        assertThat(run("queue receive q --follow --ack").output()).contains("; retrying\n", "gone");
+        assertThat(node.requests()).hasSize(3).last().asString().contains("\"acks\":[\"r-a\"]");
+    }
+
+    @Test
+    void followerRepeatsTheSettlementOfACommandThroughAnOutage() {
+        node.answers(200, messages("a"));
+        failOneRequest().answers(204, "").answers(404, GONE);
+
+        run("queue receive q --follow -- true");
+
+        var acknowledgement = "DELETE " + RECEIPTS + "r-a";
+        assertThat(node.requests())
+                .extracting(Request::line)
+                .containsExactly(RECEIVE, acknowledgement, acknowledgement, RECEIVE);
+    }
+
+    /** After a redirect, the client reports the cluster as unavailable at once, instead of after its request limit. */
+    private RecordingServer failOneRequest() {
+        return node.answers(307, "");
     }
 
     @Test

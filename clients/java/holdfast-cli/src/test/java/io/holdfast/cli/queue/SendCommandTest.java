@@ -129,7 +129,7 @@ class SendCommandTest extends CommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"body", "--id 7", "--priority 10", "--delay soon", "--ttl 400d"})
+    @ValueSource(strings = {"body", "--id 7", "-o json", "--priority 10", "--delay soon", "--ttl 400d"})
     void linesWithAnInvalidArgumentAreRefused(String argument) {
         setInput("a\n");
 
