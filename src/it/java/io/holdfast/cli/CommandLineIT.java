@@ -53,6 +53,35 @@ class CommandLineIT {
                 .doesNotContain("PUT");
     }
 
+    /** The first follower is stopped while messages remain, or arrive; the second one must get exactly the rest. */
+    @Test
+    void linesReachStoppedFollowersOnceAndInOrder() {
+        assertThat(run(0, """
+                holdfast queue create cli.lines '{"visibility":"1h"}'
+                follow() {
+                  holdfast queue receive cli.lines --follow --ack >>lines.received &
+                  until [ "$(wc -l <lines.received)" -ge "$1" ]; do kill -0 $!; sleep 0.05; done
+                  kill $!; wait $!
+                }
+                : >lines.received
+                seq 600 | holdfast queue send cli.lines --lines --group g | wc -l
+                follow 1
+                printf '601\\r\\n602' | holdfast queue send cli.lines --lines --group g >/dev/null
+                follow 602
+                seq 602 | diff - lines.received
+                holdfast queue stats cli.lines""")).contains("600\nready 0\ninFlight 0\n");
+    }
+
+    @Test
+    void followerRetriesAFailedCommandAndFinishesItsJobWhenStopped() {
+        assertThat(run(0, """
+                holdfast queue create cli.follow '{"backoff":"100ms"}'
+                holdfast queue send cli.follow job
+                holdfast queue receive cli.follow --follow --visibility 1h -- sh -c \\
+                  '[ $HOLDFAST_ATTEMPT = 2 ] && kill $PPID && echo "$(cat) is done"'
+                holdfast queue stats cli.follow""")).contains("exited with 1", "job is done\nready 0\ninFlight 0\ndelayed 0\n");
+    }
+
     @Test
     void subscriptionIsChangedAndListenedTo() {
         run(0, "holdfast queue create cli.vat '{\"topic\":\"cli.t\",\"match\":[\"a\",\"b\"],\"rate\":{\"count\":9}}'");
@@ -267,8 +296,8 @@ class CommandLineIT {
     private static String run(int exitCode, String script) {
         var outcome = launcher.shell(
                 TIMEOUT,
-                "set -eo pipefail; export PATH=\"$PWD/cli:$PATH\" HOLDFAST_URL=http://127.0.0.1:" + port + "\n"
-                        + script);
+                "set -eo pipefail; export PATH=\"$PWD/%s:$PATH\" HOLDFAST_URL=http://127.0.0.1:%d\n%s"
+                        .formatted(Launcher.PROGRAM.getParent(), port, script));
         assertThat(outcome.exitCode()).as("%s: %s", script, outcome.output()).isEqualTo(exitCode);
         return outcome.output().replaceAll(" +", " ");
     }
