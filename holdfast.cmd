@@ -17,7 +17,7 @@ set "options=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xms32m -
 "%java%" %options% -cp "%jar%" io.holdfast.cli.local.BuildCheck "%clients%" "%archive%" >nul 2>&1
 if %errorlevel%==0 goto run
 
-"%java%" -version 2>&1 | findstr /r /c:"version .25" >nul
+"%java%" --version | findstr /r /c:"^[a-z]* 25" >nul
 if not %errorlevel%==0 (
   echo holdfast: Holdfast needs a JDK 25. Install one, such as Temurin 25, or point JAVA_HOME at it. 1>&2
   exit /b 1

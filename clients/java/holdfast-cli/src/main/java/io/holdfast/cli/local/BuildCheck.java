@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Tells {@code holdfast.cmd}, which cannot compare the times of files, whether it has to build this program. */
-final class BuildCheck {
+public final class BuildCheck {
 
     private static final List<String> INPUTS = List.of(
             "pom.xml",
@@ -19,7 +19,7 @@ final class BuildCheck {
     private BuildCheck() {}
 
     /** @param arguments the directory of the clients, and the file that a build writes last */
-    static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws IOException {
         System.exit(isOutdated(Path.of(arguments[1]), Path.of(arguments[0]), INPUTS) ? 1 : 0);
     }
 

@@ -13,14 +13,14 @@ import java.util.Collections;
  * Sends Ctrl-C to the Windows console of the process with the given id. It is a program of its own, because it has to
  * leave its console and join that one, where it receives the event too.
  */
-final class ConsoleInterrupt {
+public final class ConsoleInterrupt {
 
     private static final int CTRL_C_EVENT = 0;
     private static final int ALL_PROCESSES = 0;
 
     private ConsoleInterrupt() {}
 
-    static void main(String[] arguments) throws Throwable {
+    public static void main(String[] arguments) throws Throwable {
         call("FreeConsole");
         if (!call("AttachConsole", Integer.parseInt(arguments[0]))
                 || !call("GenerateConsoleCtrlEvent", CTRL_C_EVENT, ALL_PROCESSES)) {

@@ -4,6 +4,7 @@ import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 import io.holdfast.cli.core.Invocation;
+import io.holdfast.cli.core.Shell;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
@@ -100,7 +101,9 @@ final class NodeJvm {
 
     private List<String> options() throws IOException {
         var options = new ArrayList<>(FIXED_OPTIONS);
-        if (Files.isReadable(HUGE_PAGES) && Files.readString(HUGE_PAGES).contains("[madvise]")) {
+        if (!Shell.isWindows()
+                && Files.isReadable(HUGE_PAGES)
+                && Files.readString(HUGE_PAGES).contains("[madvise]")) {
             options.add("-XX:+UseTransparentHugePages");
         }
         if (!userOptions.isBlank()) {

@@ -8,13 +8,13 @@ import java.time.Duration;
 /** Shows a wait: on a terminal in one line that is overwritten, and elsewhere as a line every ten seconds. */
 final class Progress implements AutoCloseable {
 
-    private static final String CLEAR_LINE = "\r\u001b[K";
     private static final Duration LINE_INTERVAL = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
     private final Invocation invocation;
     private final Stopwatch sinceStart = new Stopwatch();
     private Stopwatch sinceLine = new Stopwatch();
+    private int shownLength;
 
     Progress(Invocation invocation) {
         this.invocation = invocation;
@@ -28,7 +28,9 @@ final class Progress implements AutoCloseable {
     void pause(String text) throws InterruptedException {
         var output = invocation.output();
         if (invocation.shell().isOutputTerminal()) {
-            output.write((CLEAR_LINE + text).getBytes(UTF_8));
+            clear();
+            output.write(text.getBytes(UTF_8));
+            shownLength = text.length();
         } else if (sinceLine.hasReached(LINE_INTERVAL)) {
             output.say(text);
             sinceLine = new Stopwatch();
@@ -37,10 +39,11 @@ final class Progress implements AutoCloseable {
         Thread.sleep(POLL_INTERVAL);
     }
 
-    /** Removes the line from the terminal. */
+    /** Removes the line from the terminal, without an escape sequence, which a Windows console may print. */
     void clear() {
-        if (invocation.shell().isOutputTerminal()) {
-            invocation.output().write(CLEAR_LINE.getBytes(UTF_8));
+        if (shownLength > 0) {
+            invocation.output().write(("\r" + " ".repeat(shownLength) + "\r").getBytes(UTF_8));
+            shownLength = 0;
         }
     }
 
