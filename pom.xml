@@ -275,14 +275,6 @@
                     <include>openapi.json</include>
                 </includes>
             </resource>
-            <!-- The command line, which every node serves. -->
-            <resource>
-                <directory>cli</directory>
-                <targetPath>cli</targetPath>
-                <includes>
-                    <include>holdfast</include>
-                </includes>
-            </resource>
         </resources>
         <pluginManagement>
             <plugins>

@@ -1,4 +1,4 @@
-// The version, and links to the API documentation and the command line.
+// The version, and links to the API documentation.
 
 import {app} from '../state.js';
 import {Facts, html, Panel} from '../parts/basics.js';
@@ -6,7 +6,6 @@ import {Facts, html, Panel} from '../parts/basics.js';
 const LINKS = [
   ['Swagger UI', 'console/to/swagger-ui', 'The API reference, with examples to run'],
   ['OpenAPI document', 'console/to/openapi', 'For generating clients'],
-  ['Command line', 'cli/holdfast', 'A single bash script'],
 ];
 
 /** @type {Page} */

@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.List;
 import org.springframework.security.web.util.matcher.RequestMatcher;
 
-/** Matches the requests that need no credentials: for the web console, the command line and the documentation of the API. */
+/** Matches the requests that need no credentials: for the web console and the documentation of the API. */
 final class PublicPages implements RequestMatcher {
 
     private final ActuatorPaths actuator;
@@ -27,7 +27,6 @@ final class PublicPages implements RequestMatcher {
                 "/",
                 "/ping",
                 "/console",
-                "/cli/holdfast",
                 "/favicon.ico",
                 "/error",
                 pages.swaggerUi(),

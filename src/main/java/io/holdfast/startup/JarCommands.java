@@ -39,8 +39,7 @@ public final class JarCommands {
               --holdfast.security.authentication=off   "required" to require keys or tokens
 
             Properties are also read from the environment (HOLDFAST_NODE_ID) and from application.yaml in the working
-            directory; docs/reference/configuration.md lists them all. A node serves its console at /console/, and the
-            command line for locks, queues and caches at /cli/holdfast.
+            directory; docs/reference/configuration.md lists them all. A node serves its console at /console/.
             """;
 
     private JarCommands() {}

@@ -32,7 +32,7 @@ final class PropertyCheck {
     /** The variables of the launcher, the command line and the image, and those that Kubernetes sets for a service. */
     private static final Pattern OTHER_VARIABLES =
             Pattern.compile("HOLDFAST_(URL|KEY|CA|JAR|JAVA_OPTS|HTTP_BASE|PEER_BASE|UP_SECONDS|DOWN_SECONDS|NODE_HOST"
-                    + "|JAVA_HOME|DISPOSABLE_CACHE"
+                    + "|JAVA_HOME|DISPOSABLE_CACHE|CLI_ARCHIVE"
                     + "|LOCK|TOKEN|SESSION|(\\w+_)?(SERVICE_HOST|SERVICE_PORT\\w*|PORT(_\\d\\w*)?))");
 
     private static final Pattern INDEX = Pattern.compile("(\\[\\d+]|_\\d+_?)$");

@@ -29,7 +29,7 @@ import org.springframework.web.servlet.mvc.method.RequestMappingInfoHandlerMappi
 class EveryPathTest {
 
     private static final String PUBLIC =
-            "/|/(ping|error|livez|readyz|cli/holdfast)|/(console|docs/ui|docs/swagger-ui|spec).*";
+            "/|/(ping|error|livez|readyz)|/(console|docs/ui|docs/swagger-ui|spec).*";
     private static final List<String> EVERYONE = List.of(
             "anonymous",
             "metrics",

@@ -35,12 +35,6 @@ class KeysTest {
     }
 
     @Test
-    void theCliDownloadIsPublicButOtherCliPathsRequireAKey() {
-        assertThat(http.get("/cli/holdfast").status()).isEqualTo(200);
-        assertThat(http.get("/cli/another").status()).isEqualTo(401);
-    }
-
-    @Test
     void aPrincipalCanHaveTwoKeysForRotation() {
         var first = admin.with("writer");
         var second = admin.like(first.principal(), "writer");

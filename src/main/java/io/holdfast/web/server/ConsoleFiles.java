@@ -32,12 +32,10 @@ final class ConsoleFiles {
     static @Nullable ConsoleFile find(String path) throws IOException {
         var name = PATH.matcher(path);
         var type = name.matches() ? TYPES.get(name.group(1)) : null;
-        return type == null ? null : read(FOLDER + path, type);
-    }
-
-    /** Reads a resource from the jar; null if it does not exist. */
-    static @Nullable ConsoleFile read(String path, String type) throws IOException {
-        var resource = new ClassPathResource(path);
+        if (type == null) {
+            return null;
+        }
+        var resource = new ClassPathResource(FOLDER + path);
         if (!resource.exists()) {
             return null;
         }
