@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import io.holdfast.fixture.CommandLineProgram;
 import io.holdfast.fixture.ConsolePage;
 import io.holdfast.fixture.InBrowser;
 import io.holdfast.fixture.Lane;
@@ -162,7 +163,7 @@ class CustomizedClusterIT {
         var command = Stream.of(
                 "HOLDFAST_URL=" + cluster.url(cluster.follower()),
                 "HOLDFAST_KEY=" + CustomizedCluster.ADMIN_KEY,
-                "cli/holdfast");
+                CommandLineProgram.path().toString());
         return new Tool("env").run(Stream.concat(command, Stream.of(arguments)).toArray(String[]::new));
     }
 

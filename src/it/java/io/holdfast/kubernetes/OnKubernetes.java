@@ -55,7 +55,7 @@ abstract class OnKubernetes {
         assumeTrue(System.getProperty(OperatorShell.KUBECONFIG) != null, "no cluster was given: run prove/kubernetes");
         Progress.report(test.getDisplayName());
         shell = new OperatorShell(directory);
-        for (var path : List.of("holdfast", "cli", "docker/grafana", "src/test/resources/kubernetes")) {
+        for (var path : List.of("docker/grafana", "src/test/resources/kubernetes")) {
             FileSystemUtils.copyRecursively(Path.of(path), directory.resolve(path.replace("src/test/resources/", "")));
         }
         copyManifests(Path.of("k8s"), "k8s");

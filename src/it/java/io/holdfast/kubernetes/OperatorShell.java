@@ -2,6 +2,7 @@ package io.holdfast.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.fixture.CommandLineProgram;
 import io.holdfast.fixture.Launcher.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ record OperatorShell(Path directory) {
 
     private static final String PROLOGUE = """
             set -o pipefail
-            export KUBECONFIG=$1 PATH=$PWD/cli:$PATH
+            export KUBECONFIG=$1
             trap 'kill $(jobs -p) 2>/dev/null; wait' EXIT
             """;
 
@@ -64,6 +65,7 @@ record OperatorShell(Path directory) {
                 .redirectOutput(output.toFile())
                 .redirectError(errors.toFile());
         builder.environment().keySet().removeIf(name -> name.matches("(HOLDFAST|HELM|KUBERNETES_SERVICE)_.*"));
+        builder.environment().put("PATH", CommandLineProgram.path().getParent() + ":" + System.getenv("PATH"));
         try {
             var process = builder.start();
             if (!process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {

@@ -2,6 +2,7 @@ package io.holdfast.life;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.fixture.CommandLineProgram;
 import io.holdfast.harness.Claimant;
 import io.holdfast.harness.ClientAccess;
 import io.holdfast.harness.ClusterPlan;
@@ -351,9 +352,7 @@ final class Deployment implements AutoCloseable, ScheduleAudit.Requests {
 
     /** Runs the command line against an intact node. */
     CommandResult command(String... arguments) {
-        var builder = new ProcessBuilder(Stream.concat(Stream.of("cli/holdfast"), Stream.of(arguments))
-                        .toList())
-                .redirectErrorStream(true);
+        var builder = CommandLineProgram.process(arguments);
         builder.environment()
                 .put(
                         "HOLDFAST_URL",

@@ -16,7 +16,7 @@ class PackageScriptsTest {
     @ParameterizedTest
     @ValueSource(strings = {"packages/build", "packages/build-image"})
     void missingJarIsRefusedAndAMissingBillOfMaterialsIsAWarning(String script, @TempDir Path home) throws Exception {
-        var repository = new ScratchRepository(home, "packages cli/holdfast");
+        var repository = new ScratchRepository(home, "packages");
 
         var missing = repository.run(script);
         var incomplete = repository.run(

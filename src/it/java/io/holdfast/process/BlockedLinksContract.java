@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.diagnosis.DiagnosisProbe;
 import io.holdfast.diagnosis.FindingScenario;
+import io.holdfast.fixture.CommandLineProgram;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.Firewall;
@@ -260,8 +261,7 @@ abstract class BlockedLinksContract {
     private record Diagnosis(int exitCode, String output) {}
 
     private Diagnosis doctor() {
-        var command = new ProcessBuilder("cli/holdfast", "doctor").redirectErrorStream(true);
-        command.environment().keySet().removeIf(name -> name.startsWith("HOLDFAST_"));
+        var command = CommandLineProgram.process("doctor");
         command.environment().put("HOLDFAST_URL", urls().collect(joining(",")));
         try {
             var process = command.start();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.diagnosis.DiagnosisProbe;
 import io.holdfast.diagnosis.DiagnosisReport.Item;
 import io.holdfast.diagnosis.FindingCode;
+import io.holdfast.fixture.CommandLineProgram;
 import io.holdfast.fixture.Tool;
 import io.holdfast.harness.ClientAccess;
 import io.holdfast.harness.HttpApi;
@@ -100,7 +101,7 @@ final class ClusterUser implements AutoCloseable {
                 "XDG_CONFIG_HOME=" + cluster.directory(),
                 "HOLDFAST_URL=" + urls.collect(Collectors.joining(",")),
                 "HOLDFAST_KEY=" + key,
-                "cli/holdfast"));
+                CommandLineProgram.path().toString()));
         command.addAll(List.of(arguments));
         return new Tool("env").run(command.toArray(String[]::new));
     }

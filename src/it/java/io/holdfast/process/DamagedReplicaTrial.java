@@ -3,6 +3,7 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.fixture.CommandLineProgram;
 import io.holdfast.harness.ClusterPlan;
 import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.Links;
@@ -177,17 +178,9 @@ class DamagedReplicaTrial {
     }
 
     private static String holdfast(URI url, String... arguments) throws IOException {
-        var command = new ProcessBuilder(Stream.concat(Stream.of("cli/holdfast"), Stream.of(arguments))
-                        .toList())
-                .redirectErrorStream(true);
-        command.environment()
-                .putAll(Map.of(
-                        "HOLDFAST_URL",
-                        url.toString(),
-                        "HOLDFAST_JAR",
-                        PackagedJar.prepared().path().toString(),
-                        "JAVA_HOME",
-                        System.getProperty("java.home")));
+        var command = CommandLineProgram.process(arguments);
+        command.environment().put("HOLDFAST_URL", url.toString());
+        command.environment().put("HOLDFAST_JAR", PackagedJar.prepared().path().toString());
         return new String(command.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.diagnosis.DiagnosisProbe;
 import io.holdfast.diagnosis.FindingScenario;
+import io.holdfast.fixture.CommandLineProgram;
 import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.Tool;
 import io.holdfast.harness.ClusterPlan;
@@ -75,7 +76,7 @@ class RollingUpgradeIT {
             var releasedClient = directory.resolve("holdfast");
             new Tool("curl").run("-fsS", "-o", releasedClient.toString(), cluster.url("n1") + "/cli/holdfast");
             rollBack(cluster, api, load, upgraded, released);
-            load.spare(() -> awaitDoctorSuccess(Path.of("cli/holdfast"), cluster));
+            load.spare(() -> awaitDoctorSuccess(CommandLineProgram.path(), cluster));
 
             Runnable noCriticalFindings;
             try (var stalls = new Stalls();

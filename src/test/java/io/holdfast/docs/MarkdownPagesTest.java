@@ -48,7 +48,6 @@ class MarkdownPagesTest {
                 "holdfast",
                 ".ci",
                 "bench",
-                "cli",
                 "clients",
                 "docker",
                 "docs",

@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -21,15 +20,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.util.FileSystemUtils;
 
-/** Tests how the audit trail's hash chain is written, and how the launcher verifies it. */
+/** Tests how the audit trail's hash chain is written. */
 class AuditFileTest {
 
     private static final long LARGE = 1 << 20;
 
     @TempDir
     private Path directory;
-
-    private record Verdict(int exit, String text) {}
 
     @Test
     void eachLineHasTheHashOfTheLineBefore() throws Exception {
@@ -40,7 +37,7 @@ class AuditFileTest {
         assertThat(lines.get(0)).startsWith("{\"previous\":\"" + AuditFile.BEGINNING + "\",\"number\":1,");
         assertThat(lines.get(1))
                 .startsWith("{\"previous\":\"" + AuditFile.hash(lines.get(0) + "\n") + "\",\"number\":2,");
-        assertThat(verify("audit.jsonl").exit()).isZero();
+        assertChain("audit.jsonl");
     }
 
     @Test
@@ -62,7 +59,8 @@ class AuditFileTest {
         write(2);
 
         assertThat(lines("audit.jsonl").getLast()).contains("\"number\":4,");
-        assertThat(verify("audit.jsonl").text()).contains("4 lines");
+        assertThat(lines("audit.jsonl")).hasSize(4);
+        assertChain("audit.jsonl");
     }
 
     @Test
@@ -74,7 +72,8 @@ class AuditFileTest {
             file.append(List.of(line("after")));
         }
 
-        assertThat(verify("audit.jsonl").text()).contains("2 lines");
+        assertThat(lines("audit.jsonl")).hasSize(2);
+        assertChain("audit.jsonl");
     }
 
     /** The next line refers to the lost one, so the loss can still be detected. */
@@ -122,7 +121,7 @@ class AuditFileTest {
         write(1);
 
         assertThat(lines("audit.jsonl")).hasSize(3);
-        assertThat(verify("audit.jsonl").exit()).isZero();
+        assertChain("audit.jsonl");
     }
 
     /** One of three consecutive lengths starts a block within a character. A power cut can leave many zeros. */
@@ -169,24 +168,7 @@ class AuditFileTest {
 
         assertThat(directory.resolve("audit.3.jsonl")).exists();
         assertThat(directory.resolve("audit.4.jsonl")).doesNotExist();
-        assertThat(verify("audit.1.jsonl", "audit.2.jsonl", "audit.3.jsonl", "audit.jsonl")
-                        .exit())
-                .isZero();
-    }
-
-    @Test
-    void changedOrDeletedLinesAreDetected() throws Exception {
-        write(6);
-        var whole = lines("audit.jsonl");
-
-        put(whole, 2, whole.get(2).replace("alice", "mallo"));
-        assertThat(verify("audit.jsonl").text()).contains("line 4 breaks the hash chain");
-
-        put(whole, 2, null);
-        assertThat(verify("audit.jsonl").text()).contains("line 3 breaks the hash chain");
-
-        put(whole, 1, whole.get(3));
-        assertThat(verify("audit.jsonl").exit()).isEqualTo(1);
+        assertChain("audit.3.jsonl", "audit.2.jsonl", "audit.1.jsonl", "audit.jsonl");
     }
 
     @Test
@@ -196,17 +178,7 @@ class AuditFileTest {
         }
 
         assertThat(lines("audit.jsonl")).hasSize(1);
-        assertThat(verify("audit.jsonl").exit()).isZero();
-    }
-
-    private void put(List<String> whole, int at, String other) throws IOException {
-        var changed = new ArrayList<>(whole);
-        if (other == null) {
-            changed.remove(at);
-        } else {
-            changed.set(at, other);
-        }
-        Files.writeString(directory.resolve("audit.jsonl"), String.join("\n", changed) + "\n");
+        assertChain("audit.jsonl");
     }
 
     private void write(int count) throws IOException {
@@ -226,17 +198,14 @@ class AuditFileTest {
         return Files.readString(directory.resolve(file)).lines().toList();
     }
 
-    private Verdict verify(String... files) throws IOException, InterruptedException {
-        var command = new ArrayList<>(
-                List.of("bash", Path.of("holdfast").toAbsolutePath().toString(), "audit", "verify"));
-        command.addAll(List.of(files));
-        var output = directory.resolve("verdict");
-        var process = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-        return new Verdict(process.exitValue(), Files.readString(output));
+    /** Asserts that each line has the hash of the one before it. The oldest file comes first. */
+    private void assertChain(String... files) throws IOException {
+        var all = new ArrayList<String>();
+        for (var file : files) {
+            all.addAll(lines(file));
+        }
+        for (int i = 1; i < all.size(); i++) {
+            assertThat(all.get(i)).startsWith("{\"previous\":\"" + AuditFile.hash(all.get(i - 1) + "\n"));
+        }
     }
 }

@@ -11,6 +11,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -20,21 +21,56 @@ import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 
 /**
- * A private certificate authority in its own directory, with the certificates that it signed, all created by the
- * launcher.
+ * A private certificate authority in its own directory, with the certificates that it signed. The files are like those
+ * of {@code holdfast certs}. OpenSSL creates them, because the server's tests run before the command line is built.
  */
 public record Authority(Path directory) {
 
     private static final int TIMEOUT_SECONDS = 60;
 
-    /** @param nodes for each certificate a name, followed by its host names and addresses, separated by commas */
+    private static final String KEY = """
+            openssl ecparam -genkey -name prime256v1 -noout | openssl pkcs8 -topk8 -nocrypt -out "$1-key.pem"
+            """;
+
+    private static final String ROOT = KEY + """
+            openssl req -x509 -new -sha256 -days 3650 -key ca-key.pem -subj '/CN=Holdfast authority' -out ca.pem \\
+              -addext basicConstraints=critical,CA:TRUE,pathlen:0 -addext keyUsage=critical,keyCertSign,cRLSign
+            """;
+
+    private static final String CERTIFICATE = KEY + """
+            openssl req -new -sha256 -key "$1-key.pem" -subj "/CN=$1" |
+              openssl x509 -req -sha256 -days 825 -CA ca.pem -CAkey ca-key.pem -out "$1.pem" \\
+                -set_serial "0x4$(openssl rand -hex 15)" \\
+                -extfile <(printf '%s\\n' "subjectAltName=$2" basicConstraints=critical,CA:FALSE \\
+                  keyUsage=critical,digitalSignature extendedKeyUsage=serverAuth,clientAuth)
+            """;
+
+    /**
+     * Creates or replaces certificates, and first the authority if the directory has none.
+     *
+     * @param nodes for each certificate a name, followed by its host names and addresses, separated by commas
+     */
     public static Authority of(Path directory, String... nodes) {
-        var launcher = Path.of("holdfast").toAbsolutePath().toString();
-        var command = Stream.concat(Stream.of("bash", launcher, "certs", directory.toString()), Stream.of(nodes));
+        var authority = new Authority(directory);
+        if (!Files.exists(authority.root())) {
+            authority.run(ROOT, "ca");
+        }
+        for (var node : nodes) {
+            var names = Stream.of(("localhost,127.0.0.1," + node).split(","))
+                    .map(host -> (host.matches("[0-9.]+|.*:.*") ? "IP:" : "DNS:") + host)
+                    .collect(Collectors.joining(","));
+            authority.run(CERTIFICATE, node.split(",")[0], names);
+        }
+        return authority;
+    }
+
+    private void run(String script, String... arguments) {
+        var command = Stream.concat(Stream.of("bash", "-eo", "pipefail", "-c", script, "bash"), Stream.of(arguments));
         try {
             Files.createDirectories(directory);
             var log = directory.resolve("made.log");
             var process = new ProcessBuilder(command.toList())
+                    .directory(directory.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile())
                     .start();
@@ -46,7 +82,6 @@ public record Authority(Path directory) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while certificates are made", e);
         }
-        return new Authority(directory);
     }
 
     public Path root() {

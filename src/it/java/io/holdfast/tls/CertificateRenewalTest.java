@@ -2,6 +2,7 @@ package io.holdfast.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.fixture.CommandLineProgram;
 import io.holdfast.testing.Authority;
 import io.holdfast.testing.Slow;
 import io.holdfast.web.EdgeApplication;
@@ -109,7 +110,7 @@ class CertificateRenewalTest {
     private boolean succeeds(String commands) throws Exception {
         var script = commands.replace("/etc/holdfast", "installed")
                 .replace("localhost:8080", "127.0.0.1:" + port)
-                .replace("./holdfast", "bash '" + Path.of("holdfast").toAbsolutePath() + "'");
+                .replace("./holdfast", "'" + CommandLineProgram.path() + "'");
         var shell = new ProcessBuilder("bash", "-ec", script)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
