@@ -1,4 +1,4 @@
-# The cluster of docs/start/demo.md: three nodes with Redis, and a fourth node that joins later.
+# The cluster of docs/start/demo.md: three nodes with Redis, a fourth node that joins later, and a container for the command line.
 
 name: holdfast-demo
 
@@ -35,6 +35,16 @@ services:
     networks: [default, redis]
   redis:
     extends: {file: ../docker/docker-compose.redis.yml, service: redis}
+  # Unlike the nodes' containers, this one is never killed.
+  client:
+    image: holdfast
+    pull_policy: never
+    entrypoint: [sleep, infinity]
+    init: true
+    healthcheck: {disable: true}
+    environment:
+      HOLDFAST_URL: http://n1:8080,http://n2:8080,http://n3:8080
+    volumes: [".:/demo:ro"]
 
 networks:
   redis:

@@ -1,44 +1,37 @@
-# shellcheck shell=bash
-# The tour of "./holdfast demo". The launcher sources this file, so its functions and those of cli/holdfast are available.
+#!/usr/bin/env bash
+# A narrated tour on a temporary cluster: ./holdfast demo [--no-pause]
+set -euo pipefail
+DEMO=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+USAGE="usage: ./holdfast demo [--no-pause]
+Takes a narrated tour on a temporary cluster. With --no-pause, it does not wait for Enter between steps."
 
-for part in narration cluster locks queues cache failover measurements; do
-  # shellcheck source=/dev/null
-  . "$ROOT/demo/$part.sh"
-done
+# shellcheck source=demo/narration.sh
+. "$DEMO/narration.sh"
+# shellcheck source=demo/cluster.sh
+. "$DEMO/cluster.sh"
+# shellcheck source=demo/steps.sh
+. "$DEMO/steps.sh"
 
-run_tour() {
-  PAUSES=yes
-  case $* in
-    --no-pause) PAUSES="" ;;
-    '') [ -t 0 ] || misused "demo waits for Enter between steps, but its input is not a terminal: add --no-pause" ;;
-    *) misused "demo: expected no argument or --no-pause, not '$*'" ;;
-  esac
-  curl --json '{}' --version >/dev/null 2>&1 || fail "the demo needs curl 7.82 or later"
-  prepare_tour
-  narrate "This tour runs on a temporary cluster, which is deleted at the end or on Ctrl-C. Every request is real, and every
-response is checked. Like a client, the tour adds an Idempotency-Key to each write, and retries during elections."
+case $* in
+  -h | --help) echo "$USAGE"; exit ;;
+  --no-pause) PAUSES="" ;;
+  '') [ -t 0 ] || fail "it waits for Enter between steps, but its input is not a terminal: add --no-pause" 2 ;;
+  *) fail "expected no argument or --no-pause, not '$*'" 2 ;;
+esac
+curl --json '{}' --version >/dev/null 2>&1 || fail "curl 7.82 or later is required"
 
-  tour_step 1 "A leader is elected" tour_election
-  tour_step 2 "Shared and exclusive locks" tour_locks
-  tour_step 3 "A deadlock is found and resolved" tour_deadlock
-  tour_step 4 "Producers, consumers and a redelivery" tour_queue
-  tour_step 5 "A node joins, and the queues rebalance" tour_rebalancing
-  tour_step 6 "A cache entry in the MESI states" tour_cache
-  tour_step 7 "The leader crashes and rejoins" tour_failover
-  tour_step 8 "Measurements" tour_measurements
+prepare_cluster
+narrate "This tour runs on a temporary cluster, which is deleted at the end or on Ctrl-C. Every command is real, and its
+output is checked."
 
-  narrate "All checks passed. For a cluster of your own, run $SELF up, and continue with docs/start/tutorial.md."
-  await_enter "delete the cluster"
-}
+step "A leader is elected" show_election
+step "Shared and exclusive locks" show_locks
+step "A deadlock is found and resolved" show_deadlock
+step "Producers, consumers and a redelivery" show_queue
+step "A cache entry in the MESI states" show_cache
+step "A node joins, and the queues rebalance" show_rebalancing
+step "The leader crashes and rejoins" show_failover
+step "Measurements" show_measurements
 
-tour_step() { # number, title, function
-  [ "$1" -eq 1 ] || await_enter "continue with \"$2\""
-  printf '\n%s== %s. %s ==%s\n' "$TOUR_BOLD" "$1" "$2" "$TOUR_PLAIN"
-  "$3"
-}
-
-await_enter() { # what happens next
-  [ -n "$PAUSES" ] || return 0
-  printf '\nPress Enter to %s ' "$1"
-  read -r || exit 130
-}
+narrate "All checks passed. For a cluster of your own, run ./holdfast up, and continue with docs/start/tutorial.md."
+await_enter "delete the cluster"

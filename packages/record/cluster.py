@@ -1,7 +1,6 @@
 """Runs the scenarios on a new cluster, and archives its data in the layout that ReleasedDataIT expects."""
 
 import os
-import shutil
 import signal
 import subprocess
 import tarfile
@@ -16,7 +15,6 @@ from recording import Recording
 HTTP_BASE = 9480
 PEER_BASE = 9580
 NODES = (".holdfast/n1", ".holdfast/n2", ".holdfast/n3")
-SCRIPTS = ("holdfast", "cli/holdfast")
 
 
 def record_data(jar: Path, commit: str, destination: Path) -> None:
@@ -31,9 +29,7 @@ def record_data(jar: Path, commit: str, destination: Path) -> None:
     }
     with tempfile.TemporaryDirectory() as directory:
         home = Path(directory)
-        (home / "cli").mkdir()
-        for script in SCRIPTS:
-            shutil.copy(script, home / script)
+        (home / "holdfast").symlink_to(Path("holdfast").resolve())
         try:
             subprocess.check_call(["./holdfast", "up"], cwd=home, env=environment, stdout=subprocess.DEVNULL)
             api = Recording(f"http://127.0.0.1:{HTTP_BASE + 1}/api/v1")

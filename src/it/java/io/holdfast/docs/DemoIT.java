@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.util.FileSystemUtils;
 
 /** Runs {@code ./holdfast demo}, which checks the responses itself, and verifies that it always cleans up. */
 @DisabledOnOs(OS.WINDOWS)
@@ -37,10 +36,9 @@ class DemoIT {
     private Launcher launcher;
 
     @BeforeEach
-    void copy() throws IOException {
+    void prepare() throws IOException {
         launcher = new Launcher(home);
         launcher.embedNodes();
-        FileSystemUtils.copyRecursively(Path.of("demo"), home.resolve("demo"));
         temporary = Files.createDirectory(home.resolve("temporary files"));
         launcher.set("TMPDIR", temporary.toString());
         Files.writeString(Files.createDirectory(home.resolve(".holdfast")).resolve("cluster"), OWN_CLUSTER);
@@ -79,17 +77,17 @@ class DemoIT {
                             "ok: two readers hold the lock",
                             "ok: the deadlock is resolved",
                             "was redelivered",
-                            "ok: replicas have moved to n4",
                             new Tool("redis-server").isInstalled() ? "ok: Modified" : "install redis-server",
                             "ok: Exclusive",
                             "ok: Shared",
                             "ok: Invalid",
-                            "$ ./holdfast doctor",
+                            "ok: replicas have moved to n4",
+                            "$ holdfast -o table doctor",
                             "[node-down]",
                             "ok: doctor reports that",
                             "ok: nothing was lost")
                     .containsPattern(
-                            "Election time +\\d+ ms.*\\s+Lock latency +\\d.*\\s+Throughput +\\d.*\\s+Cache hit rate +\\d");
+                            "Election time +\\d.*\\s+Lock latency +\\d.*\\s+Throughput +\\d.*\\s+Cache hit rate +\\d");
         }
     }
 

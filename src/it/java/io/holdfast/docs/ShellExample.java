@@ -9,13 +9,14 @@ import java.util.regex.Pattern;
 
 /**
  * A documented command and its documented output. In a block with {@code $} prompts, only the lines with a prompt are
- * commands; in other shell blocks, every line is.
+ * commands; in other shell blocks, every line is. A block that begins with {@code #!} is a script, and one example.
  *
  * @param output the output shown below the command; empty if there is none
  */
 record ShellExample(Path page, int line, String command, String output) {
 
     private static final String PROMPT = "$ ";
+    private static final String SHEBANG = "#!/usr/bin/env bash\n";
 
     /** Matches a line that identifies its block as shell commands. */
     private static final Pattern SHELL = Pattern.compile(
@@ -39,7 +40,10 @@ record ShellExample(Path page, int line, String command, String output) {
                 var block = lines.subList(i + 1, end).stream()
                         .map(line -> line.substring(Math.min(indent, line.length())))
                         .toList();
-                if (FENCE.matcher(lines.get(i).strip()).matches()
+                var text = String.join("\n", block);
+                if (text.startsWith(SHEBANG)) {
+                    found.add(new ShellExample(page, i + 2, text, ""));
+                } else if (FENCE.matcher(lines.get(i).strip()).matches()
                         && block.stream().anyMatch(line -> SHELL.matcher(line).matches())) {
                     addBlock(page, i + 2, block, found);
                 }
@@ -72,6 +76,10 @@ record ShellExample(Path page, int line, String command, String output) {
                     command.toString(),
                     String.join("\n", output).strip()));
         }
+    }
+
+    boolean isScript() {
+        return command.startsWith(SHEBANG);
     }
 
     String title() {

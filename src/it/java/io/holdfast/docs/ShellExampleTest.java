@@ -30,6 +30,14 @@ class ShellExampleTest {
     }
 
     @Test
+    void scriptIsOneExample() throws IOException {
+        var script = "#!/usr/bin/env bash\nname=a\n\n./holdfast who $name";
+        var page = Files.writeString(directory.resolve("page.md"), "```bash\n" + script + "\n```\n");
+
+        assertThat(ShellExample.of(page)).containsExactly(new ShellExample(page, 2, script, ""));
+    }
+
+    @Test
     void commandsAreFoundWithTheirOutput() throws IOException {
         var page = Files.writeString(directory.resolve("page.md"), """
                 # A page
