@@ -1,4 +1,4 @@
-# Builds the jar with Maven, unpacks it into layers, lets the JVM learn from one run what it loads at start, and runs
+# Builds the server and the command line with Maven, lets the JVM learn from one run what each loads at start, and runs
 # the node as an ordinary user. Kept to what the classic builder understands: no RUN --mount, no heredocs.
 #
 #   docker build -t holdfast .
@@ -14,7 +14,6 @@ COPY .mvn .mvn
 # A build without sources first: the libraries that it fetches have a layer of their own, which stays as the pom stays.
 RUN [ -f prebuilt.jar ] || sh mvnw -B -ntp -q -Pquick package >/dev/null 2>&1 || true
 COPY src/main src/main
-COPY cli cli
 COPY docs/openapi.json docs/
 # The commit that the server reports; the build context has no .git.
 ARG REVISION=""
@@ -22,6 +21,9 @@ RUN if [ -f prebuilt.jar ]; then install -D prebuilt.jar target/holdfast-layers.
 COPY docker/trim ./
 RUN java -Djarmode=tools -jar target/holdfast-layers.jar extract --layers --destination layers --application-filename holdfast.jar \
     && sh trim layers/dependencies/lib
+# The context of packages/build-image has the finished command line in this directory.
+COPY clients/java clients/java
+RUN [ -f prebuilt.jar ] || sh mvnw -B -ntp -q -f clients/java -Pquick -pl holdfast-cli -am package "-Dholdfast.commit=$REVISION"
 
 FROM eclipse-temurin:25-jre AS node
 # The group root may write /data: a container that runs as a user without a name, as on OpenShift, is in that group.
@@ -35,9 +37,10 @@ COPY --from=build /build/layers/dependencies/ ./
 COPY --from=build /build/layers/spring-boot-loader/ ./
 COPY --from=build /build/layers/snapshot-dependencies/ ./
 COPY --from=build /build/layers/application/ ./
-COPY docker/start docker/healthy docker/memory ./bin/
+COPY --from=build /build/clients/java/holdfast-cli/target/holdfast ./bin/
+COPY docker/start docker/healthy docker/memory docker/cli ./bin/
 # A checkout from a ZIP file may have no file modes.
-RUN chmod 755 bin/*
+RUN chmod 755 bin/start bin/healthy bin/memory bin/cli && ln -s /holdfast/bin/cli /usr/local/bin/holdfast
 USER 10001:10001
 
 # A run that is thrown away but for the AOT cache: classes read and linked in advance, for about half the time and
@@ -45,9 +48,13 @@ USER 10001:10001
 FROM node AS trained
 COPY docker/train ./bin/
 RUN bash bin/train /tmp/holdfast.aot
+# The command line writes its cache when it first runs. The options have the same reasons as in docker/train.
+RUN JAVA_TOOL_OPTIONS="-Xmx1g -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching" XDG_CACHE_HOME=/tmp /holdfast/bin/holdfast version \
+    && mv /tmp/holdfast/cli-*.aot /tmp/holdfast-cli.aot \
+    && test -s /tmp/holdfast-cli.aot
 
 FROM node
-COPY --from=trained /tmp/holdfast.aot ./
+COPY --from=trained /tmp/holdfast.aot /tmp/holdfast-cli.aot ./
 # In a container loopback would reach nobody: who may reach the port is decided by what is published.
 ENV SERVER_ADDRESS=0.0.0.0 \
     HOLDFAST_NODE_PEER_HOST=0.0.0.0 \

@@ -19,11 +19,15 @@ class PackageScriptsTest {
         var repository = new ScratchRepository(home, "packages");
 
         var missing = repository.run(script);
-        var incomplete = repository.run(
-                "mkdir target; git archive --format=zip HEAD >target/holdfast-layers.jar; packages/check-jar");
+        var withoutCommandLine =
+                repository.run("mkdir target; git archive --format=zip HEAD >target/holdfast-layers.jar; " + script);
+        var incomplete =
+                repository.run("install -D /dev/null clients/java/holdfast-cli/target/holdfast; packages/check-jar");
 
         assertThat(missing.exitCode()).isOne();
         assertThat(missing.output()).endsWith("is missing: run ./mvnw package -Pquick first");
+        assertThat(withoutCommandLine.exitCode()).isOne();
+        assertThat(withoutCommandLine.output()).contains("the command line is missing");
         assertThat(incomplete.exitCode()).isZero();
         assertThat(incomplete.output()).contains("lacks the bill of materials").hasLineCount(1);
     }

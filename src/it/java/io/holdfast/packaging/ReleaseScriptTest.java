@@ -22,7 +22,7 @@ class ReleaseScriptTest {
     void createRepository(@TempDir Path home) throws Exception {
         repository = new ScratchRepository(
                 home,
-                ".gitattributes .gitignore packages/release packages/libraries.sh cli src/main/filtered"
+                ".gitattributes .gitignore packages/release packages/libraries.sh src/main/filtered"
                         + " README.md docs/guides docs/reference docs/start packages/build-image Dockerfile docker"
                         + " k8s/chart/*.yaml pom.xml bench/pom.xml clients/java/pom.xml clients/java/*/pom.xml"
                         + " clients/python/pyproject.toml clients/typescript/package*.json clients/*/README.md");
@@ -38,7 +38,9 @@ class ReleaseScriptTest {
                 stub mvnw 'for module in clients/java/holdfast-*; do
                     mkdir -p target $module/target
                     touch target/holdfast{,-layers}.jar $module/target/${module##*/}-1.2.0-RC1{,-sources,-javadoc}.jar
-                  done'
+                  done
+                  touch clients/java/holdfast-cli/target/holdfast{,-cli.jar}
+                  echo "mvnw $*" >>~/calls'
                 git add .
                 git commit -qm stubs
                 """);
@@ -54,8 +56,6 @@ class ReleaseScriptTest {
         repository.output("packages/release 1.2.0-RC1; tar -C ~ -xzf target/dist/*/*-source.tar.gz");
 
         assertThat(repository.output("git status --porcelain")).isEmpty();
-        assertThat(repository.output("target/dist/*/holdfast version -o table"))
-                .startsWith("1.2.0-RC1 (commit " + commit);
         assertThat(repository.output(
                         "cd ~/holdfast-*; cat $(find . -name pom.xml -o -name Chart.yaml -o -name '*.properties')"))
                 .contains("<version>1.2.0-RC1</version>", "appVersion: 1.2.0-RC1", "archive=" + commit)
@@ -65,10 +65,13 @@ class ReleaseScriptTest {
                 .doesNotContain("-SNAPSHOT");
         assertThat(repository.output("cat ~/calls"))
                 .contains("REVISION=" + head, "-t holdfast:1.2.0-RC1", "python3 -m hatchling build", "npm pack")
+                .contains("-pl holdfast-cli -am package -Dholdfast.commit=" + head)
                 .doesNotContain(" push ");
         assertThat(repository.output("cd target/dist/*; sha256sum -c SHA256SUMS"))
                 .contains(
                         "holdfast-1.2.0-RC1.jar: OK",
+                        "holdfast: OK",
+                        "holdfast-cli.jar: OK",
                         "holdfast-clients-1.2.0-RC1.pom: OK",
                         "holdfast-test-server-1.2.0-RC1.jar: OK",
                         "holdfast-test-server-1.2.0-RC1-sources.jar.sha1: OK",
