@@ -48,13 +48,11 @@ USER 10001:10001
 FROM node AS trained
 COPY docker/train ./bin/
 RUN bash bin/train /tmp/holdfast.aot
-# The command line writes its cache when it first runs. The options have the same reasons as in docker/train.
-RUN JAVA_TOOL_OPTIONS="-Xmx1g -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching" XDG_CACHE_HOME=/tmp /holdfast/bin/holdfast version \
-    && mv /tmp/holdfast/cli-*.aot /tmp/holdfast-cli.aot \
-    && test -s /tmp/holdfast-cli.aot
+# The command line writes its archive when it first runs. As in docker/train, a small heap keeps pointers compressed.
+RUN JAVA_TOOL_OPTIONS=-Xmx1g HOLDFAST_CLI_ARCHIVE=/tmp/holdfast-cli.jsa /holdfast/bin/holdfast version && test -s /tmp/holdfast-cli.jsa
 
 FROM node
-COPY --from=trained /tmp/holdfast.aot /tmp/holdfast-cli.aot ./
+COPY --from=trained /tmp/holdfast.aot /tmp/holdfast-cli.jsa ./
 # In a container loopback would reach nobody: who may reach the port is decided by what is published.
 ENV SERVER_ADDRESS=0.0.0.0 \
     HOLDFAST_NODE_PEER_HOST=0.0.0.0 \

@@ -23,7 +23,7 @@ prepare_cluster() {
   grep -sE '^(export +)?(JAVA_HOME|HOLDFAST_(JAR|JAVA_OPTS|UP_SECONDS))=' "$DEMO/../.env" >"$TOUR/.env" || true
   # curl reads no settings of the user, and uses no proxy.
   : >"$TOUR/.curlrc"
-  export PATH=$TOUR:$DEMO:$PATH CURL_HOME=$TOUR no_proxy='*'
+  export PATH=$TOUR:$PATH CURL_HOME=$TOUR no_proxy='*'
   if command -v redis-server >/dev/null; then start_redis "$base"; fi
 }
 

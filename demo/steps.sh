@@ -60,7 +60,7 @@ mirrored to Redis: docs/reference/queue-mirror.md"
 
   narrate "A consumer receives an order, which hides it for one second, and never acknowledges it."
   run holdfast queue receive orders --wait 20s --visibility 1s
-  abandoned=$OUTPUT
+  abandoned=$(grep -o '^order-[0-9]' <<<"$OUTPUT")
 
   narrate "A worker runs a command for each order, and acknowledges the order if the command succeeds."
   local worker=(holdfast queue receive orders --follow -- sh -c 'echo "$(cat), attempt $HOLDFAST_ATTEMPT"')
@@ -169,7 +169,7 @@ Erin requests a lock at once, and gets it from the next leader."
 show_measurements() {
   local throughput latency hits
   narrate "One producer sends 10,000 messages with \"queue send --lines\", while a consumer takes them with \"queue receive --follow\"."
-  run throughput.sh
+  run bash "$DEMO/throughput.sh"
   throughput=${OUTPUT##*Throughput: }
 
   narrate "One client acquires 200 locks. Then n1 writes 20 entries, and n2 reads each 50 times."

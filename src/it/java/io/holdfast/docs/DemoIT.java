@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.FileSystemUtils;
 
 /** Runs {@code ./holdfast demo}, which checks the responses itself, and verifies that it always cleans up. */
 @DisabledOnOs(OS.WINDOWS)
@@ -36,9 +37,10 @@ class DemoIT {
     private Launcher launcher;
 
     @BeforeEach
-    void prepare() throws IOException {
+    void copy() throws IOException {
         launcher = new Launcher(home);
         launcher.embedNodes();
+        FileSystemUtils.copyRecursively(Path.of("demo"), home.resolve("demo"));
         temporary = Files.createDirectory(home.resolve("temporary files"));
         launcher.set("TMPDIR", temporary.toString());
         Files.writeString(Files.createDirectory(home.resolve(".holdfast")).resolve("cluster"), OWN_CLUSTER);

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares the settings of the clients, the starter and the help text with the request bodies of the HTTP API. */
@@ -90,10 +91,10 @@ class DeclaredSettingsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"QUEUE", "CACHE"})
-    void helpNamesEverySetting(Kind kind) throws Exception {
-        var section = "Settings \\(" + kind.name().toLowerCase(Locale.ROOT) + " .*?\n\n";
-        assertThat(names("cli/holdfast", section, "(\\w+)")).containsAll(kind.settings());
+    @CsvSource({"QUEUE, queue/QueueCommands.java", "CACHE, cache/CacheCommands.java"})
+    void helpNamesEverySetting(Kind kind, String source) throws Exception {
+        var file = "clients/java/holdfast-cli/src/main/java/io/holdfast/cli/" + source;
+        assertThat(names(file, "Settings \\(\\w+ describe .*?\n\n", "(\\w+)")).containsAll(kind.settings());
     }
 
     /** Returns the first group of each match in a section of a file. */
