@@ -24,6 +24,7 @@ RUN java -Djarmode=tools -jar target/holdfast-layers.jar extract --layers --dest
 # The context of packages/build-image has the finished command line in this directory.
 COPY clients/java clients/java
 RUN [ -f prebuilt.jar ] || sh mvnw -B -ntp -q -f clients/java -Pquick -pl holdfast-cli -am package "-Dholdfast.commit=$REVISION"
+RUN chmod 755 clients/java/holdfast-cli/target/holdfast
 
 FROM eclipse-temurin:25-jre AS node
 # The group root may write /data: a container that runs as a user without a name, as on OpenShift, is in that group.
