@@ -71,6 +71,8 @@ delete_cluster() {
     for pid in $(jobs -p); do kill "$pid"; done
     wait
   } 2>/dev/null
+  # A node that was just started records its process id a moment later.
+  for log in "$TOUR"/.holdfast/n?/node.log; do [ ! -f "$log" ] || [ -s "${log%/*}/pid" ] || sleep 2; done
   [ ! -d "$TOUR/.holdfast" ] || HOLDFAST_DOWN_SECONDS=0 "$TOUR/holdfast" down >/dev/null 2>&1
   rm -rf "${TOUR:?}"
   printf '\nThe temporary cluster is stopped and deleted.\n'

@@ -248,7 +248,12 @@ class ContainerFilesTest {
                 + Files.readString(MONITORING)
                 + Files.readString(REDIS)
                 + Files.readString(BACKUP);
-        String readers = Files.readString(Path.of("holdfast")) + composed;
+        var readers = new StringBuilder(composed);
+        try (var launcher = Files.list(Path.of("clients/java/holdfast-cli/src/main/java/io/holdfast/cli/local"))) {
+            for (var source : launcher.toList()) {
+                readers.append(Files.readString(source));
+            }
+        }
         var sample = Files.readAllLines(Path.of(".env.example")).stream()
                 .filter(line -> line.matches("#?[A-Z_0-9]+=.*"))
                 .toList();
@@ -258,7 +263,7 @@ class ContainerFilesTest {
         assertThat(sample)
                 .map(line -> line.substring(1, line.indexOf('=')))
                 .filteredOn(name -> !name.startsWith("COMPOSE_"))
-                .allMatch(readers::contains);
+                .allMatch(readers.toString()::contains);
         assertThat(defaults)
                 .filteredOn(found -> !found.group(2).isEmpty())
                 .allSatisfy(found -> assertThat(sample).contains("#" + found.group(1) + "=" + found.group(2)));
