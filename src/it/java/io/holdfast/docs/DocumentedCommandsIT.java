@@ -85,7 +85,8 @@ class DocumentedCommandsIT {
     }
 
     private static List<String> run(String command, ShellExample example, ShownOutput output) {
-        boolean handlesErrors = example.isScript() || SHOWS_ERROR.matcher(example.output()).find();
+        boolean handlesErrors =
+                example.isScript() || SHOWS_ERROR.matcher(example.output()).find();
         var ran = launcher.shell(LIMIT, "set -o pipefail\n" + (handlesErrors ? "" : STRICT_CURL) + command);
         return ran.exitCode() == 0
                 ? output.differences(example.output(), ran.output().strip())

@@ -64,8 +64,6 @@ class ContainerCommandLineTest {
                 mkdir -p ~/.config/holdfast
                 echo other >~/.config/holdfast/in-use
                 holdfast status
-                """).lines())
-                .hasSize(4)
-                .allMatch(line -> line.endsWith(" key= ca="));
+                """).lines()).hasSize(4).allMatch(line -> line.endsWith(" key= ca="));
     }
 }

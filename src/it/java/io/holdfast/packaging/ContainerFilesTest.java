@@ -25,7 +25,8 @@ class ContainerFilesTest {
     private static final Path BACKUP = Path.of("docker", "docker-compose.backup.yml");
     private static final List<Path> FILES = List.of(COMPOSE, MONITORING, REDIS, SCALED, BACKUP);
     /** Variables that configure the image rather than the server. */
-    private static final Set<String> IMAGE_ONLY = Set.of("HOLDFAST_JAVA_OPTS", "HOLDFAST_NODE_HOST", "HOLDFAST_CLI_ARCHIVE");
+    private static final Set<String> IMAGE_ONLY =
+            Set.of("HOLDFAST_JAVA_OPTS", "HOLDFAST_NODE_HOST", "HOLDFAST_CLI_ARCHIVE");
 
     private static final Pattern DEFAULTED = Pattern.compile("\\$\\{(\\w+):-([^}]*)}");
     /** Matches a property name in the documentation. */

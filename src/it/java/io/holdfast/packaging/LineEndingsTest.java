@@ -14,8 +14,8 @@ class LineEndingsTest {
 
     @Test
     void cloneWithAutocrlfHasTheOriginalBytes(@TempDir Path home) throws Exception {
-        var repository =
-                new ScratchRepository(home, ".gitattributes .mvn mvnw mvnw.cmd holdfast holdfast.cmd docker/trim pom.xml");
+        var repository = new ScratchRepository(
+                home, ".gitattributes .mvn mvnw mvnw.cmd holdfast holdfast.cmd docker/trim pom.xml");
         repository.output("""
                 for fixtures in src/test/resources/{golden,releases}; do
                   mkdir -p $fixtures

@@ -23,15 +23,7 @@ final class PublicPages implements RequestMatcher {
     PublicPages(ApiPages pages, ActuatorPaths actuator) {
         this.actuator = actuator;
         var yaml = pages.document() + ".yaml";
-        paths = List.of(
-                "/",
-                "/ping",
-                "/console",
-                "/favicon.ico",
-                "/error",
-                pages.swaggerUi(),
-                pages.document(),
-                yaml);
+        paths = List.of("/", "/ping", "/console", "/favicon.ico", "/error", pages.swaggerUi(), pages.document(), yaml);
         directories = List.of("/console/", pages.swaggerFiles(), pages.document() + '/', yaml + '/');
     }
 

@@ -28,8 +28,7 @@ import org.springframework.web.servlet.mvc.method.RequestMappingInfoHandlerMappi
 @Slow
 class EveryPathTest {
 
-    private static final String PUBLIC =
-            "/|/(ping|error|livez|readyz)|/(console|docs/ui|docs/swagger-ui|spec).*";
+    private static final String PUBLIC = "/|/(ping|error|livez|readyz)|/(console|docs/ui|docs/swagger-ui|spec).*";
     private static final List<String> EVERYONE = List.of(
             "anonymous",
             "metrics",
