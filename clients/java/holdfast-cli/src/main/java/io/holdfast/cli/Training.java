@@ -2,8 +2,10 @@ package io.holdfast.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.holdfast.cli.core.Connection;
 import io.holdfast.cli.core.Installation;
 import io.holdfast.cli.core.Shell;
+import io.holdfast.cli.local.Checkout;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,9 +13,12 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.io.FileUtils;
 
 /** Runs typical commands against a stub in this process, so that the JVM can archive the classes that they load. */
 public final class Training {
@@ -46,6 +51,26 @@ public final class Training {
             for (var command : COMMANDS) {
                 new Program(shell, Installation.STANDALONE).run(List.of(command.split(" ")));
             }
+            runLauncher(shell, stub.getLocalPort());
+        }
+    }
+
+    /** Uses a local cluster whose only node is stopped, and then queries the stub like a running node. */
+    private static void runLauncher(Shell shell, int port) throws IOException {
+        var checkout = Files.createTempDirectory("holdfast-training");
+        try {
+            var state = Files.createDirectory(checkout.resolve(".holdfast"));
+            Files.writeString(state.resolve("cluster"), "nodes=1\nhttp-base=" + (port - 1));
+            for (var command : List.of("status", "node list")) {
+                new Program(shell.withEnvironment(Map.of()), new Checkout(checkout)).run(List.of(command.split(" ")));
+            }
+            var node = "http://127.0.0.1:" + port;
+            new Connection(List.of(node), "", null)
+                    .open(node, "/", Duration.ofSeconds(5))
+                    .getInputStream()
+                    .close();
+        } finally {
+            FileUtils.deleteDirectory(checkout.toFile());
         }
     }
 
