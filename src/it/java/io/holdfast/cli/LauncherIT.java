@@ -140,7 +140,7 @@ class LauncherIT {
                 "curl -sL -X DELETE -o /dev/null http://127.0.0.1:" + launcher.httpPort(1)
                         + "/api/v1/sessions/$HOLDFAST_SESSION; sleep 60 | sleep 60; echo too late");
         assertThat(lost.exitCode()).as(lost.output()).isEqualTo(76);
-        assertThat(lost.output()).contains("session could not be renewed").doesNotContain("too late");
+        assertThat(lost.output()).contains("the lock was lost").doesNotContain("too late");
 
         // An operator force-releases the lock: the command is terminated although the session is still alive.
         var take = "curl -sL -o /dev/null -H Content-Type:application/json -d '{\"reason\":\"test\"}' http://127.0.0.1:"
