@@ -38,7 +38,7 @@ final class LocalStatus {
         }
     }
 
-    /** The role, term and commit index are those of the coordination group, and the lag is the largest of all groups. */
+    /** Shows the role, term and commit index of the coordination group, and the largest lag of all groups. */
     private void printNode(LocalNode node, long pid, Document raft) {
         var groups = raft.list("groups");
         var coordination = groups.stream()
