@@ -79,17 +79,17 @@ class DemoIT {
                             "ok: two readers hold the lock",
                             "ok: the deadlock is resolved",
                             "was redelivered",
-                            "ok: replicas have moved to n4",
                             new Tool("redis-server").isInstalled() ? "ok: Modified" : "install redis-server",
                             "ok: Exclusive",
                             "ok: Shared",
                             "ok: Invalid",
-                            "$ ./holdfast doctor",
+                            "ok: replicas have moved to n4",
+                            "$ holdfast -o table doctor",
                             "[node-down]",
                             "ok: doctor reports that",
                             "ok: nothing was lost")
                     .containsPattern(
-                            "Election time +\\d+ ms.*\\s+Lock latency +\\d.*\\s+Throughput +\\d.*\\s+Cache hit rate +\\d");
+                            "Election time +\\d.*\\s+Lock latency +\\d.*\\s+Throughput +\\d.*\\s+Cache hit rate +\\d");
         }
     }
 

@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.List;
 import org.springframework.security.web.util.matcher.RequestMatcher;
 
-/** Matches the requests that need no credentials: for the web console, the command line and the documentation of the API. */
+/** Matches the requests that need no credentials: for the web console and the documentation of the API. */
 final class PublicPages implements RequestMatcher {
 
     private final ActuatorPaths actuator;
@@ -23,16 +23,7 @@ final class PublicPages implements RequestMatcher {
     PublicPages(ApiPages pages, ActuatorPaths actuator) {
         this.actuator = actuator;
         var yaml = pages.document() + ".yaml";
-        paths = List.of(
-                "/",
-                "/ping",
-                "/console",
-                "/cli/holdfast",
-                "/favicon.ico",
-                "/error",
-                pages.swaggerUi(),
-                pages.document(),
-                yaml);
+        paths = List.of("/", "/ping", "/console", "/favicon.ico", "/error", pages.swaggerUi(), pages.document(), yaml);
         directories = List.of("/console/", pages.swaggerFiles(), pages.document() + '/', yaml + '/');
     }
 

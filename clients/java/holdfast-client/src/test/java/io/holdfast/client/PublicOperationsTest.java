@@ -17,6 +17,8 @@ class PublicOperationsTest {
 
     /** The classes without access to a cluster, other than records, enums, interfaces and exceptions. */
     private static final Set<Class<?>> LOCAL_CLASSES = Set.of(
+            ApiRequest.class,
+            ApiResponse.class,
             CacheSettings.class,
             EntryOptions.class,
             HoldfastBuilder.class,
@@ -32,7 +34,7 @@ class PublicOperationsTest {
             entry(Candidacy.class, "isLeader"),
             entry(Election.class, "name"),
             entry(Grant.class, "isHeld|onLost"),
-            entry(Hold.class, "guard|locks|mode|token"),
+            entry(Hold.class, "guard|locks|mode|session|token"),
             entry(
                     Holdfast.class,
                     "builder|cache|connect|election|group|locks|queue|requester|requestLimit|semaphore|statistics|topic"),
@@ -41,10 +43,12 @@ class PublicOperationsTest {
             entry(Locks.class, "lock|readLock|readWriteLock"),
             entry(MemberGroup.class, "name"),
             entry(Membership.class, "isActive"),
-            entry(MessageQueue.class, "guardedBy|name|prefetch"),
+            entry(MessageQueue.class, "asConsumer|guardedBy|name|prefetch|withVisibility"),
             entry(Object.class, ".*"),
             entry(Permits.class, "count|token"),
-            entry(ReceivedMessage.class, "attempt|attributes|body|fence|group|id|isLost|isSettled|subject|visibility"),
+            entry(
+                    ReceivedMessage.class,
+                    "attempt|attributes|body|fence|group|id|isLost|isSettled|receipt|subject|visibility"),
             entry(SharedCache.class, "name"),
             entry(SharedSemaphore.class, "name"),
             entry(TemporaryQueue.class, "name|onGap|prefetch"),
