@@ -476,10 +476,44 @@
                             <skipAddTestSource>${system-tests.skip}</skipAddTestSource>
                             <sources>
                                 <source>src/it/java</source>
-                                <!-- The Java client's build depends on the server, so its sources are compiled here. -->
-                                <source>clients/java/holdfast-client/src/main/java</source>
-                                <source>src/it-client/java</source>
                             </sources>
+                        </configuration>
+                    </execution>
+                    <!-- The Java client belongs to another build, so it cannot be a dependency unless it is installed. -->
+                    <execution>
+                        <id>client-classes</id>
+                        <goals>
+                            <goal>add-test-resource</goal>
+                        </goals>
+                        <configuration>
+                            <skipAddTestResource>${system-tests.skip}</skipAddTestResource>
+                            <resources>
+                                <resource>
+                                    <directory>clients/java/holdfast-client/target/classes</directory>
+                                </resource>
+                            </resources>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <!-- The tests of src/it need the Java client and the command line. The launcher builds them if necessary. -->
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-antrun-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>command-line</id>
+                        <phase>generate-test-sources</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <skip>${system-tests.skip}</skip>
+                            <target>
+                                <exec executable="bash" dir="${basedir}" failonerror="true">
+                                    <arg line="holdfast version"/>
+                                </exec>
+                            </target>
                         </configuration>
                     </execution>
                 </executions>

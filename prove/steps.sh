@@ -138,10 +138,6 @@ run_step() {
   record "$result" "$1, $((SECONDS - begun)) s$details"
 }
 
-build_programs() {
-  ./mvnw -B -ntp -q package -Pfull -DskipTests && ./mvnw -B -ntp -q -f clients/java -Pquick -pl holdfast-cli -am package
-}
-
 # Builds the programs and the tests, unless every step will be skipped.
 build() {
   local remedy
@@ -150,7 +146,7 @@ build() {
   for remedy in "${remedies[@]}"; do
     [ -z "$remedy" ] || continue
     echo "building; all output is in $LOG"
-    run_until "$end" logged build_programs
+    run_until "$end" logged ./mvnw -B -ntp -q package -Pfull -DskipTests
     case $? in
       0) return ;;
       "$TIMED_OUT") echo "prove: the build was stopped at the deadline; raise --deadline" >&2 ;;

@@ -18,10 +18,10 @@ record Adapter(String name, JsonNode declaration) {
 
     static final Path SUITE = Path.of("clients", "conformance");
 
-    /** The Java client is compiled with the tests. */
+    /** The build copies the Java client's classes to those of the tests. */
     static final String CLIENT_CLASSES = "target/test-classes";
 
-    private static final String SPRING_SOURCE = "src/it-client/java/io/holdfast/conformance/SpringAdapter.java";
+    private static final String SPRING_SOURCE = "src/it/java/io/holdfast/conformance/SpringAdapter.java";
     private static final String SPRING_CLASSES = "target/conformance";
     private static final String STARTER = "clients/java/holdfast-spring-boot-starter/target/classes";
 

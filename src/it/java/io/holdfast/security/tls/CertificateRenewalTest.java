@@ -1,4 +1,4 @@
-package io.holdfast.tls;
+package io.holdfast.security.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
