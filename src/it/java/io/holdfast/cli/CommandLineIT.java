@@ -282,6 +282,22 @@ class CommandLineIT {
                 .contains("standard input is whole", "cli.saved 1 200 KiB");
     }
 
+    @Test
+    void programHasTheVersionAndFeatureLevelOfTheServer() {
+        assertThat(run(0, "holdfast doctor || true")).contains("this client has the server's version");
+    }
+
+    @Test
+    void bashCompletesNamesWithoutEvaluatingThem() {
+        assertThat(run(0, """
+                holdfast lock 'cli:$(id) b' -- bash -c '
+                  holdfast() { "$0" "$@"; }
+                  eval "$(holdfast completion bash)"
+                  COMP_LINE="holdfast who cli:"; COMP_POINT=${#COMP_LINE}; _holdfast; echo "${COMPREPLY[@]}"
+                ' "$PWD/%s"
+                """.formatted(Launcher.PROGRAM))).isEqualTo("\\$\\(id\\)\\ b\n");
+    }
+
     private static void acquire(String lock, String session, String owner) {
         post(
                 "/locks/" + lock + "/acquire?poll=0s",
