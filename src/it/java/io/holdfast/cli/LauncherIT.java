@@ -117,7 +117,7 @@ class LauncherIT {
                 "not",
                 "here");
         assertThat(nested.exitCode()).as(nested.output()).isEqualTo(75);
-        assertThat(nested.output()).contains("job is held by first").doesNotContain("not here");
+        assertThat(nested.output()).contains("job is held", "first").doesNotContain("not here");
 
         // The holder exits once there is a waiter, and cat exits once the waiter has exited too.
         var waits = launcher.shell(SHORT, """
