@@ -8,7 +8,7 @@
 
 FROM eclipse-temurin:25-jdk AS build
 WORKDIR /build
-# Only the context of packages/build-image has a prebuilt.jar, which replaces the Maven build; .dockerignore excludes it.
+# Only the context of tools/packages/build-image has a prebuilt.jar, which replaces the Maven build; .dockerignore excludes it.
 COPY pom.xml mvnw prebuilt.jar* ./
 COPY .mvn .mvn
 # A build without sources first: the libraries that it fetches have a layer of their own, which stays as the pom stays.
@@ -21,7 +21,7 @@ RUN if [ -f prebuilt.jar ]; then install -D prebuilt.jar target/holdfast-layers.
 COPY docker/trim ./
 RUN java -Djarmode=tools -jar target/holdfast-layers.jar extract --layers --destination layers --application-filename holdfast.jar \
     && sh trim layers/dependencies/lib
-# The context of packages/build-image has the finished command line in this directory.
+# The context of tools/packages/build-image has the finished command line in this directory.
 COPY clients/java clients/java
 RUN [ -f prebuilt.jar ] || sh mvnw -B -ntp -q -f clients/java -Pquick -pl holdfast-cli -am package "-Dholdfast.commit=$REVISION"
 RUN chmod 755 clients/java/holdfast-cli/target/holdfast
@@ -64,7 +64,7 @@ EXPOSE 8080 7080
 HEALTHCHECK --interval=5s --timeout=3s --start-period=60s --retries=3 CMD ["bin/healthy"]
 ENTRYPOINT ["bin/start"]
 
-# packages/release sets these arguments: the version, the commit and the URL of the repository.
+# tools/packages/release sets these arguments: the version, the commit and the URL of the repository.
 ARG VERSION=""
 ARG REVISION=""
 ARG SOURCE=""

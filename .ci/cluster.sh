@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# A disposable Kubernetes, for the stage "kubernetes" and for prove/kubernetes. Sourced from the top of the checkout.
+# A disposable Kubernetes, for the stage "kubernetes" and for tools/prove/kubernetes. Sourced from the top of the checkout.
 #
 # CI_KUBERNETES optionally names a program, such as .ci/kind, with these commands:
 #   up                    starts a cluster, with its state in the directory KUBERNETES_STATE

@@ -27,7 +27,7 @@ updates:
       - /clients/conformance/frameworks/next
       - /clients/typescript
       - /clients/typescript/test/keyv
-      - /site
+      - /docs/site
       - /src/test/resources/clients
       - /src/test/resources/console
     schedule:

@@ -54,7 +54,7 @@ jobs:
           HOLDFAST_SOURCE_URL: ${{ github.server_url }}/${{ github.repository }}
           HOLDFAST_SITE_BASE: ${{ steps.pages.outputs.base_path }}/
         run: |
-          HOLDFAST_IMAGE_REPOSITORY="ghcr.io/${GITHUB_REPOSITORY,,}" packages/release "${GITHUB_REF_NAME#v}"
+          HOLDFAST_IMAGE_REPOSITORY="ghcr.io/${GITHUB_REPOSITORY,,}" tools/packages/release "${GITHUB_REF_NAME#v}"
           mv "target/dist/${GITHUB_REF_NAME#v}" target/files
       - uses: actions/upload-artifact@v7
         with:

@@ -329,7 +329,7 @@
 
         <!--
             Fails the build if a library breaks the source or binary compatibility of its public API. Each baseline is the
-            module's jar from the latest release, which packages/record copies to src/api/baseline.jar.
+            module's jar from the latest release, which tools/packages/record copies to src/api/baseline.jar.
         -->
         <profile>
             <id>api-compatibility</id>

@@ -135,7 +135,7 @@ class LauncherTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"demo, demo/tour.sh", "bench, bench/run", "prove, prove/run"})
+    @CsvSource({"demo, tools/demo/tour.sh", "bench, bench/run", "prove, tools/prove/run"})
     void scriptsGetTheirArgumentsWithoutABuild(String command, String script) throws IOException {
         stubBuild("exit 1");
         write(script, "printf '%s|' \"$@\"; exit 3");

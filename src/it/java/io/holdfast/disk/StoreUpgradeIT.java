@@ -28,7 +28,7 @@ class StoreUpgradeIT {
     void snapshotsPassBetweenTheReleasedAndTheCurrentRocksDb() throws Exception {
         assumeTrue(
                 Files.exists(RELEASED_JAR) || "required".equals(System.getProperty("holdfast.upgrade")),
-                "run prove/build-release first");
+                "run tools/prove/build-release first");
 
         StoreStress.runGeneration(directory, SEED, 0, true);
         runWithReleasedLibrary(1);

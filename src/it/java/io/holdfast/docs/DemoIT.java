@@ -40,7 +40,7 @@ class DemoIT {
     void copy() throws IOException {
         launcher = new Launcher(home);
         launcher.embedNodes();
-        FileSystemUtils.copyRecursively(Path.of("demo"), home.resolve("demo"));
+        FileSystemUtils.copyRecursively(Path.of("tools/demo"), home.resolve("tools/demo"));
         temporary = Files.createDirectory(home.resolve("temporary files"));
         launcher.set("TMPDIR", temporary.toString());
         Files.writeString(Files.createDirectory(home.resolve(".holdfast")).resolve("cluster"), OWN_CLUSTER);

@@ -42,7 +42,7 @@ final class DocumentedCommands {
                 "./holdfast bench",
                 "takes minutes: BenchmarkIT measures for seconds, and BenchTest reads these options");
         reasons.put("./holdfast prove", "takes minutes to a night: what it runs are tests");
-        reasons.put("python3 packages/record", "adds a release to the checkout");
+        reasons.put("python3 tools/packages/record", "adds a release to the checkout");
         reasons.put("npm run format ", "changes the checkout; ConsoleSourcesIT checks the same format");
         reasons.put("promtool test rules ", "needs Prometheus' tool: MonitoringFilesTest");
         reasons.put("docker ", CONTAINERS);
@@ -89,15 +89,13 @@ final class DocumentedCommands {
     }
 
     static List<Path> pages() throws IOException {
-        try (Stream<Path> docs = Files.walk(Path.of("docs"))) {
             return Stream.of(
                             Stream.of(Path.of("README.md"), Path.of("CONTRIBUTING.md"), Path.of("k8s", "README.md")),
-                            docs.filter(page -> page.toString().endsWith(".md"))
+                            ProjectFiles.under("docs").stream().filter(page -> page.toString().endsWith(".md") && !page.startsWith("docs/site"))
                                     .sorted(Comparator.comparing(DocumentedCommands::section)
                                             .thenComparing(Path::toString)),
                             Stream.of(LAUNCHER))
                     .flatMap(pages -> pages)
                     .toList();
-        }
     }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Runs the documented procedures on a real Kubernetes. The first word of a test's name is its part in {@code prove/kubernetes}. */
+/** Runs the documented procedures on a real Kubernetes. The first word of a test's name is its part in {@code tools/prove/kubernetes}. */
 class KubernetesTrial extends ProcedureSteps {
 
     @Test

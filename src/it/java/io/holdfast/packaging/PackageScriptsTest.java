@@ -14,15 +14,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PackageScriptsTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"packages/build", "packages/build-image"})
+    @ValueSource(strings = {"tools/packages/build", "tools/packages/build-image"})
     void missingJarIsRefusedAndAMissingBillOfMaterialsIsAWarning(String script, @TempDir Path home) throws Exception {
-        var repository = new ScratchRepository(home, "packages");
+        var repository = new ScratchRepository(home, "tools/packages");
 
         var missing = repository.run(script);
         var withoutCommandLine =
                 repository.run("mkdir target; git archive --format=zip HEAD >target/holdfast-layers.jar; " + script);
         var incomplete =
-                repository.run("install -D /dev/null clients/java/holdfast-cli/target/holdfast; packages/check-jar");
+                repository.run("install -D /dev/null clients/java/holdfast-cli/target/holdfast; tools/packages/check-jar");
 
         assertThat(missing.exitCode()).isOne();
         assertThat(missing.output()).endsWith("is missing: run ./mvnw package -Pquick first");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs a copy of {@code prove/run} without a container engine, and with a Maven that only writes a report. */
+/** Runs a copy of {@code tools/prove/run} without a container engine, and with a Maven that only writes a report. */
 @EnabledOnOs(OS.LINUX)
 class ProveScriptTest {
 
@@ -34,16 +34,16 @@ class ProveScriptTest {
 
     @BeforeEach
     void copy() throws Exception {
-        repository = new ScratchRepository(home, "prove/run prove/*.sh");
+        repository = new ScratchRepository(home, "tools/prove/run tools/prove/*.sh");
         repository.output("""
                 stub() { printf '#!/bin/sh\\n%s\\n' "$2" >"$1"; chmod +x "$1"; }
-                mkdir ~/bin .ci packages
+                mkdir -p ~/bin .ci tools/packages
                 stub ~/bin/docker 'exit 1'
-                stub prove/build-release true
-                stub prove/find-bugs true
-                stub packages/build-image true
+                stub tools/prove/build-release true
+                stub tools/prove/find-bugs true
+                stub tools/packages/build-image true
                 stub .ci/check-image true
-                stub prove/kubernetes 'echo "$*" >>~/calls'
+                stub tools/prove/kubernetes 'echo "$*" >>~/calls'
                 stub mvnw 'case "$*" in *package*) exit ;; esac
                   echo "$*" >>~/maven-calls
                   [ ! -f ~/hook ] || . ~/hook
@@ -175,7 +175,7 @@ class ProveScriptTest {
     void roundsFillTheTimeThatEarlierStepsLeaveAndEndBeforeTheDeadline() throws Exception {
         meetAllPrerequisites();
         repository.output("""
-                echo 'run_until() { "${@:2}"; [ "$3" != life_seed ] || SECONDS=$((SECONDS + 100)); }' >>prove/deadline.sh
+                echo 'run_until() { "${@:2}"; [ "$3" != life_seed ] || SECONDS=$((SECONDS + 100)); }' >>tools/prove/deadline.sh
                 """);
 
         assertThat(prove("bugs life --deadline=720", PASSED).output())
@@ -198,11 +198,11 @@ class ProveScriptTest {
     }
 
     private void meetAllPrerequisites() throws Exception {
-        repository.output("echo 'remedy_if_missing() { :; }' >>prove/prerequisites.sh");
+        repository.output("echo 'remedy_if_missing() { :; }' >>tools/prove/prerequisites.sh");
     }
 
     private ScratchRepository.Outcome prove(String arguments, String report) throws Exception {
         Files.writeString(home.resolve("report"), report);
-        return repository.run("prove/run " + arguments);
+        return repository.run("tools/prove/run " + arguments);
     }
 }

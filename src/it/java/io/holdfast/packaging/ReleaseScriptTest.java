@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests {@code packages/release} on the project's versioned files, with stubs in place of the build tools. */
+/** Tests {@code tools/packages/release} on the project's versioned files, with stubs in place of the build tools. */
 @EnabledOnOs(OS.LINUX)
 class ReleaseScriptTest {
 
@@ -22,19 +22,19 @@ class ReleaseScriptTest {
     void createRepository(@TempDir Path home) throws Exception {
         repository = new ScratchRepository(
                 home,
-                ".gitattributes .gitignore packages/release packages/libraries.sh src/main/filtered"
-                        + " README.md docs/guides docs/reference docs/start packages/build-image Dockerfile docker"
+                ".gitattributes .gitignore tools/packages/release tools/packages/libraries.sh src/main/filtered"
+                        + " README.md docs/guides docs/reference docs/start tools/packages/build-image Dockerfile docker"
                         + " k8s/chart/*.yaml pom.xml bench/pom.xml clients/java/pom.xml clients/java/*/pom.xml"
                         + " clients/python/pyproject.toml clients/typescript/package*.json clients/*/README.md");
         repository.output("""
                 stub() { printf '#!/usr/bin/env bash\\n%s\\n' "$2" >"$1"; chmod +x "$1"; }
-                mkdir ~/bin site
+                mkdir -p ~/bin docs/site
                 for tool in docker helm dpkg-deb objcopy npm python3; do stub ~/bin/$tool 'echo "${0##*/} $*" >>~/calls'; done
                 stub ~/bin/jlink 'echo 25.0.1'
                 stub ~/bin/jar 'touch "$2"'
-                stub site/build 'mkdir -p site/target/html; cp docs/reference/clients.md site/target/html'
-                stub packages/check-jar 'test -f target/holdfast-layers.jar'
-                stub packages/build 'mkdir target/packages; touch target/packages/holdfast.{tar.gz,deb}'
+                stub docs/site/build 'mkdir -p docs/site/target/html; cp docs/reference/clients.md docs/site/target/html'
+                stub tools/packages/check-jar 'test -f target/holdfast-layers.jar'
+                stub tools/packages/build 'mkdir target/packages; touch target/packages/holdfast.{tar.gz,deb}'
                 stub mvnw 'for module in clients/java/holdfast-*; do
                     mkdir -p target $module/target
                     touch target/holdfast{,-layers}.jar $module/target/${module##*/}-1.2.0-RC1{,-sources,-javadoc}.jar
@@ -53,7 +53,7 @@ class ReleaseScriptTest {
         var head = repository.output("git rev-parse HEAD");
         var commit = archived.startsWith("$") ? head : archived;
 
-        repository.output("packages/release 1.2.0-RC1; tar -C ~ -xzf target/dist/*/*-source.tar.gz");
+        repository.output("tools/packages/release 1.2.0-RC1; tar -C ~ -xzf target/dist/*/*-source.tar.gz");
 
         assertThat(repository.output("git status --porcelain")).isEmpty();
         assertThat(repository.output(
@@ -85,7 +85,7 @@ class ReleaseScriptTest {
     @Test
     void pomAndChartNameThePublishedLocations() throws Exception {
         repository.output("HOLDFAST_SOURCE_URL=https://example.org/holdfast"
-                + " HOLDFAST_IMAGE_REPOSITORY=example.org/images/holdfast packages/release 1.2.0-RC1");
+                + " HOLDFAST_IMAGE_REPOSITORY=example.org/images/holdfast tools/packages/release 1.2.0-RC1");
 
         assertThat(repository.output("cat target/dist/*/maven/io/holdfast/holdfast-clients/*/*.pom"))
                 .contains("<connection>scm:git:https://example.org/holdfast</connection>", "<developers>");
@@ -97,7 +97,7 @@ class ReleaseScriptTest {
     void readmesOfThePackagesLinkToThePublishedSources() throws Exception {
         repository.output("""
                 echo 'case $* in pack*|-m*) cat README.md >>~/packed ;; esac' | tee -a ~/bin/npm ~/bin/python3
-                HOLDFAST_SOURCE_URL=https://example.org/holdfast packages/release 1.2.0-RC1
+                HOLDFAST_SOURCE_URL=https://example.org/holdfast tools/packages/release 1.2.0-RC1
                 """);
 
         var tree = "](https://example.org/holdfast/blob/" + repository.output("git rev-parse HEAD");
@@ -110,7 +110,7 @@ class ReleaseScriptTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "1.2", "v1.2.0", "1.02.0", "1.2.0-SNAPSHOT", "1.2.0+7", "1.2.0/a", "1.2.0 --push"})
     void invalidArgumentsAreRefused(String arguments) throws Exception {
-        var outcome = repository.run("packages/release " + arguments);
+        var outcome = repository.run("tools/packages/release " + arguments);
 
         assertThat(outcome.exitCode()).isEqualTo(2);
         assertThat(outcome.output()).contains("usage:");
@@ -129,7 +129,7 @@ class ReleaseScriptTest {
             ln -s $(type -P bash dirname uname) ~/bin; PATH=~/bin | install these programs first: git tar
             """)
     void failedReleaseLeavesNoFiles(String preparation, String message) throws Exception {
-        var outcome = repository.run(preparation + "; packages/release 1.2.0-RC1");
+        var outcome = repository.run(preparation + "; tools/packages/release 1.2.0-RC1");
 
         assertThat(outcome.exitCode()).isOne();
         assertThat(outcome.output()).contains(message);

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the planted bugs of {@code prove/find-bugs} still apply to the sources. */
+/** Checks that the planted bugs of {@code tools/prove/find-bugs} still apply to the sources. */
 class PlantedBugsTest {
 
     @Test
@@ -26,7 +26,7 @@ class PlantedBugsTest {
     }
 
     private static List<Path> bugs() throws IOException {
-        try (var folders = Files.list(Path.of("prove", "bugs"))) {
+        try (var folders = Files.list(Path.of("tools", "prove", "bugs"))) {
             var bugs = folders.sorted().toList();
             assertThat(bugs).hasSizeGreaterThanOrEqualTo(10);
             return bugs;

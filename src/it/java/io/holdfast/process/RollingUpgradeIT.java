@@ -39,7 +39,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Rolls an unfinished upgrade back, and then upgrades from the latest release node by node, both under load. {@code
- * prove/build-release} builds the release's jar.
+ * tools/prove/build-release} builds the release's jar.
  */
 @Timeout(900)
 @Tag(Lane.LOADED)
@@ -63,7 +63,7 @@ class RollingUpgradeIT {
     void nothingIsLostOrRefusedAndTheReplicasMatchAfterEachStep(@TempDir Path directory) throws IOException {
         assumeTrue(
                 Files.exists(RELEASED_JAR) || "required".equals(System.getProperty("holdfast.upgrade")),
-                "run prove/build-release first");
+                "run tools/prove/build-release first");
         var upgraded = PackagedJar.prepared();
         var released = PackagedJar.untrained(RELEASED_JAR, directory);
         var plan = new ClusterPlan("upgrade", 3, released.path(), released.jvmOptions(), Map.of())

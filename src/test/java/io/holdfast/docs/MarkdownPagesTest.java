@@ -53,9 +53,8 @@ class MarkdownPagesTest {
                 "docs",
                 "http-tests",
                 "k8s",
-                "packages",
-                "prove",
-                "src");
+                "src",
+                "tools");
         pages = files.stream().filter(file -> file.toString().endsWith(".md")).toList();
         assertThat(pages).contains(Path.of("docs/start/tutorial.md"));
         javaNames = new JavaNames(files);

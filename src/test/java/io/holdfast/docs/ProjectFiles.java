@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Lists source files, skipping hidden files, build output and the frozen fixtures of releases. */
-final class ProjectFiles {
+public final class ProjectFiles {
 
     private static final Pattern SKIPPED = Pattern.compile("\\..*|target|node_modules|releases");
 
     private ProjectFiles() {}
 
-    static List<Path> under(String... roots) throws IOException {
+    public static List<Path> under(String... roots) throws IOException {
         var files = new ArrayList<Path>();
         for (var root : roots) {
             collect(Path.of(root), files);

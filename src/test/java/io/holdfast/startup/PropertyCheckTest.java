@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.testing.Concurrent;
+import io.holdfast.docs.ProjectFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -142,21 +143,18 @@ class PropertyCheckTest {
     @Test
     void everyPropertyMentionedInTheProjectExists() throws IOException {
         var named = Pattern.compile("(?:\\$\\{|--|Property\\(\")(holdfast\\.[a-z.-]+[a-z])");
-        try (var files =
-                Stream.of("src/main/java", "docs", "docker", "k8s", "packages").flatMap(PropertyCheckTest::files)) {
-            assertThat(files.flatMap(file -> named.matcher(text(file)).results())
-                            .map(found -> found.group(1)))
-                    .isNotEmpty()
-                    .isSubsetOf(KNOWN.names());
-        }
+        var files = ProjectFiles.under("src/main/java", "docs", "docker", "k8s", "tools/packages");
+
+        assertThat(files.stream().flatMap(file -> named.matcher(text(file)).results()).map(found -> found.group(1)))
+                .isNotEmpty()
+                .isSubsetOf(KNOWN.names());
     }
 
     /** Servers inside a test's JVM see its system properties. */
     @Test
-    void noOptionOfTheTestsIsMistakenForASetting() {
+    void noOptionOfTheTestsIsMistakenForASetting() throws IOException {
         var option = Pattern.compile("-D(holdfast\\.[a-z.-]+)=");
-        var names = Stream.of("prove", ".ci", "docs/internals")
-                .flatMap(PropertyCheckTest::files)
+        var names = ProjectFiles.under("tools/prove", ".ci", "docs/internals").stream()
                 .flatMap(file -> option.matcher(text(file)).results())
                 .map(match -> match.group(1))
                 .distinct();
@@ -165,14 +163,6 @@ class PropertyCheckTest {
             var findings = check(new MapPropertySource("systemProperties", Map.of(name, "1")));
             assertThat(findings.errors()).isEmpty();
         });
-    }
-
-    private static Stream<Path> files(String folder) {
-        try (var all = Files.walk(Path.of(folder))) {
-            return all.filter(Files::isRegularFile).toList().stream();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private static String text(Path file) {

@@ -13,28 +13,28 @@ x-environment: &environment
 
 services:
   n1:
-    extends: {file: ../docker/docker-compose.yml, service: n1}
+    extends: {file: ../../docker/docker-compose.yml, service: n1}
     environment: *environment
     networks: [default, redis]
     depends_on: [redis]
   n2:
-    extends: {file: ../docker/docker-compose.yml, service: n2}
+    extends: {file: ../../docker/docker-compose.yml, service: n2}
     environment: *environment
     networks: [default, redis]
     depends_on: [redis]
   n3:
-    extends: {file: ../docker/docker-compose.yml, service: n3}
+    extends: {file: ../../docker/docker-compose.yml, service: n3}
     environment: *environment
     networks: [default, redis]
     depends_on: [redis]
   n4:
-    extends: {file: ../docker/docker-compose.scaled.yml, service: node}
+    extends: {file: ../../docker/docker-compose.scaled.yml, service: node}
     hostname: n4
     ports: ["127.0.0.1:${HOLDFAST_PORT_4:-8084}:8080"]
     environment: *environment
     networks: [default, redis]
   redis:
-    extends: {file: ../docker/docker-compose.redis.yml, service: redis}
+    extends: {file: ../../docker/docker-compose.redis.yml, service: redis}
   # Unlike the nodes' containers, this one is never killed.
   client:
     image: holdfast

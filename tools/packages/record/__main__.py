@@ -101,8 +101,8 @@ def add_release(commit: str, files: Path) -> None:
 
 
 def main() -> None:
-    argparse.ArgumentParser(prog="python3 packages/record", description=__doc__).parse_args()
-    os.chdir(Path(__file__).resolve().parents[2])
+    argparse.ArgumentParser(prog="python3 tools/packages/record", description=__doc__).parse_args()
+    os.chdir(Path(__file__).resolve().parents[3])
     commit = commit_to_record()
     with tempfile.TemporaryDirectory() as directory:
         files = Path(directory)

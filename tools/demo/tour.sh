@@ -5,11 +5,11 @@ DEMO=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 USAGE="usage: ./holdfast demo [--no-pause]
 Takes a narrated tour on a temporary cluster. With --no-pause, it does not wait for Enter between steps."
 
-# shellcheck source=demo/narration.sh
+# shellcheck source=tools/demo/narration.sh
 . "$DEMO/narration.sh"
-# shellcheck source=demo/cluster.sh
+# shellcheck source=tools/demo/cluster.sh
 . "$DEMO/cluster.sh"
-# shellcheck source=demo/steps.sh
+# shellcheck source=tools/demo/steps.sh
 . "$DEMO/steps.sh"
 
 case $* in

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
-# Runs the steps of prove/run: their output goes to a file, and their progress and results to the terminal.
+# Runs the steps of tools/prove/run: their output goes to a file, and their progress and results to the terminal.
 
-source prove/deadline.sh
+source tools/prove/deadline.sh
 
 LOG=target/prove.log
 MARK=target/prove-step

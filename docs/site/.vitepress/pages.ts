@@ -2,8 +2,8 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statS
 import { basename, dirname, extname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-const ROOT = fileURLToPath(new URL("../..", import.meta.url));
-export const PAGES = join(ROOT, "site/target/pages");
+const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
+export const PAGES = join(ROOT, "docs/site/target/pages");
 
 /** Files that are served unchanged. */
 const ASSET = /\.(json|png|svg)$/;

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures how many messages pass from a producer to a consumer in a second: demo/throughput.sh [PROGRAM]
+# Measures how many messages pass from a producer to a consumer in a second: tools/demo/throughput.sh [PROGRAM]
 # PROGRAM is the command line. The time includes its start.
 set -euo pipefail
 

@@ -8,7 +8,7 @@ const base = process.env.HOLDFAST_SITE_BASE || "/";
 const repository = process.env.HOLDFAST_SOURCE_URL;
 const icon = "src/main/resources/console/icon.svg";
 
-collectPages(["README.md", "site/api.md", icon]);
+collectPages(["README.md", "docs/site/api.md", icon]);
 
 export default defineConfig({
   title: "Holdfast",
@@ -35,7 +35,7 @@ export default defineConfig({
     nav: [
       { text: "Tutorial", link: "/docs/start/tutorial" },
       { text: "Contents", link: "/docs/" },
-      { text: "API", link: "/site/api" },
+      { text: "API", link: "/docs/site/api" },
       { text: "Changelog", link: "/CHANGELOG" },
       ...(repository ? [{ text: "Source", link: repository }] : []),
     ],

@@ -20,7 +20,7 @@ prepare_cluster() {
   trap 'exit 130' INT TERM HUP PIPE
 
   ln -s "${DEMO%/*}/holdfast" "$TOUR/holdfast"
-  grep -sE '^(export +)?(JAVA_HOME|HOLDFAST_(JAR|JAVA_OPTS|UP_SECONDS))=' "$DEMO/../.env" >"$TOUR/.env" || true
+  grep -sE '^(export +)?(JAVA_HOME|HOLDFAST_(JAR|JAVA_OPTS|UP_SECONDS))=' "$DEMO/../../.env" >"$TOUR/.env" || true
   # curl reads no settings of the user, and uses no proxy.
   : >"$TOUR/.curlrc"
   export PATH=$TOUR:$PATH CURL_HOME=$TOUR no_proxy='*'

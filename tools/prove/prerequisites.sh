@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The prerequisites of the steps of prove/run.
+# The prerequisites of the steps of tools/prove/run.
 
 is_installed() { command -v "$1" >/dev/null 2>&1; }
 
@@ -27,7 +27,7 @@ remedy_if_missing() {
         echo "run as root on Linux, with network namespaces, ip and nft: apt install iproute2 nftables"
       ;;
     containers) docker info >/dev/null 2>&1 || echo "start a container engine, so that 'docker info' succeeds" ;;
-    upgrade) output=$(prove/build-release --check 2>&1) || echo "${output:-prove/build-release --check fails}" ;;
+    upgrade) output=$(tools/prove/build-release --check 2>&1) || echo "${output:-prove/build-release --check fails}" ;;
     kubernetes) output=$(kubernetes --check 2>&1) || echo "${output:-prove/kubernetes --check fails}" ;;
   esac
 }
