@@ -19,7 +19,7 @@ prepare_cluster() {
   trap 'delete_cluster >&4 2>&4' EXIT
   trap 'exit 130' INT TERM HUP PIPE
 
-  ln -s "${DEMO%/*}/holdfast" "$TOUR/holdfast"
+  ln -s "${DEMO%/*/*}/holdfast" "$TOUR/holdfast"
   grep -sE '^(export +)?(JAVA_HOME|HOLDFAST_(JAR|JAVA_OPTS|UP_SECONDS))=' "$DEMO/../../.env" >"$TOUR/.env" || true
   # curl reads no settings of the user, and uses no proxy.
   : >"$TOUR/.curlrc"

@@ -1,7 +1,6 @@
 package io.holdfast.docs;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -89,13 +88,14 @@ final class DocumentedCommands {
     }
 
     static List<Path> pages() throws IOException {
-            return Stream.of(
-                            Stream.of(Path.of("README.md"), Path.of("CONTRIBUTING.md"), Path.of("k8s", "README.md")),
-                            ProjectFiles.under("docs").stream().filter(page -> page.toString().endsWith(".md") && !page.startsWith("docs/site"))
-                                    .sorted(Comparator.comparing(DocumentedCommands::section)
-                                            .thenComparing(Path::toString)),
-                            Stream.of(LAUNCHER))
-                    .flatMap(pages -> pages)
-                    .toList();
+        return Stream.of(
+                        Stream.of(Path.of("README.md"), Path.of("CONTRIBUTING.md"), Path.of("k8s", "README.md")),
+                        ProjectFiles.under("docs").stream()
+                                .filter(page -> page.toString().endsWith(".md") && !page.startsWith("docs/site"))
+                                .sorted(Comparator.comparing(DocumentedCommands::section)
+                                        .thenComparing(Path::toString)),
+                        Stream.of(LAUNCHER))
+                .flatMap(pages -> pages)
+                .toList();
     }
 }

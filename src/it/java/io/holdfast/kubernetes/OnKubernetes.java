@@ -52,7 +52,9 @@ abstract class OnKubernetes {
 
     @BeforeEach
     void prepare(@TempDir Path directory, TestInfo test) throws IOException {
-        assumeTrue(System.getProperty(OperatorShell.KUBECONFIG) != null, "no cluster was given: run tools/prove/kubernetes");
+        assumeTrue(
+                System.getProperty(OperatorShell.KUBECONFIG) != null,
+                "no cluster was given: run tools/prove/kubernetes");
         Progress.report(test.getDisplayName());
         shell = new OperatorShell(directory);
         for (var path : List.of("docker/grafana", "src/test/resources/kubernetes")) {

@@ -21,8 +21,8 @@ class PackageScriptsTest {
         var missing = repository.run(script);
         var withoutCommandLine =
                 repository.run("mkdir target; git archive --format=zip HEAD >target/holdfast-layers.jar; " + script);
-        var incomplete =
-                repository.run("install -D /dev/null clients/java/holdfast-cli/target/holdfast; tools/packages/check-jar");
+        var incomplete = repository.run(
+                "install -D /dev/null clients/java/holdfast-cli/target/holdfast; tools/packages/check-jar");
 
         assertThat(missing.exitCode()).isOne();
         assertThat(missing.output()).endsWith("is missing: run ./mvnw package -Pquick first");

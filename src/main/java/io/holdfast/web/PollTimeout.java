@@ -1,12 +1,11 @@
 package io.holdfast.web;
 
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.MediaType;
-import io.holdfast.web.routing.StreamRelay;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.regex.Pattern;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;

@@ -80,10 +80,7 @@ final class ArchitectureRules {
 
     /** Rule 3. */
     ArchRule packagesFormNoCycle() {
-        return slices().assignedFrom(packages)
-                .should()
-                .beFreeOfCycles()
-                .allowEmptyShould(true);
+        return slices().assignedFrom(packages).should().beFreeOfCycles().allowEmptyShould(true);
     }
 
     /** Rule 4. */

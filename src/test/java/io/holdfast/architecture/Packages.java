@@ -64,8 +64,8 @@ final class Packages implements SliceAssignment {
             "raft.verify",
             "raft");
 
-    private static final Set<String> BELOW_RAFT =
-            Set.of("core", SESSION, NODES, "replica", "wire", "disk", "cluster", "placement", "security.tls", "archive");
+    private static final Set<String> BELOW_RAFT = Set.of(
+            "core", SESSION, NODES, "replica", "wire", "disk", "cluster", "placement", "security.tls", "archive");
 
     private static final Map<String, Set<String>> MAY_IMPORT = Map.ofEntries(
             Map.entry("", Set.of("cluster", "startup")),
@@ -106,7 +106,19 @@ final class Packages implements SliceAssignment {
             Map.entry("web.history", Set.of("core", "cluster", "web", "web.openapi")),
             Map.entry("web.diagnosis", Set.of("core", "cluster", "web", "web.openapi")),
             Map.entry("web.admin", Set.of("core", "cluster", "web", "web.json", "web.openapi", "web.routing")),
-            Map.entry("web.server", Set.of("core", "cluster", "security.tls", "web", "web.event", "web.json", "web.load", "web.openapi", "web.routing", "web.ticket")),
+            Map.entry(
+                    "web.server",
+                    Set.of(
+                            "core",
+                            "cluster",
+                            "security.tls",
+                            "web",
+                            "web.event",
+                            "web.json",
+                            "web.load",
+                            "web.openapi",
+                            "web.routing",
+                            "web.ticket")),
             Map.entry("security", Set.of("core", "cluster", "web", "web.routing")),
             Map.entry("actuator", Set.of("core", "cluster")));
 
@@ -195,7 +207,9 @@ final class Packages implements SliceAssignment {
         var declared = declaredImports(folder);
         return declared == null || !declared.contains("cluster")
                 ? declared
-                : Stream.concat(declared.stream(), Stream.of("cluster.load", "concurrent", "diagnosis", "files", "runtime"))
+                : Stream.concat(
+                                declared.stream(),
+                                Stream.of("cluster.load", "concurrent", "diagnosis", "files", "runtime"))
                         .collect(Collectors.toSet());
     }
 

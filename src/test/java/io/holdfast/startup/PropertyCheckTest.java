@@ -3,8 +3,8 @@ package io.holdfast.startup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.testing.Concurrent;
 import io.holdfast.docs.ProjectFiles;
+import io.holdfast.testing.Concurrent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,7 +144,9 @@ class PropertyCheckTest {
         var named = Pattern.compile("(?:\\$\\{|--|Property\\(\")(holdfast\\.[a-z.-]+[a-z])");
         var files = ProjectFiles.under("src/main/java", "docs", "docker", "k8s", "tools/packages");
 
-        assertThat(files.stream().flatMap(file -> named.matcher(text(file)).results()).map(found -> found.group(1)))
+        assertThat(files.stream()
+                        .flatMap(file -> named.matcher(text(file)).results())
+                        .map(found -> found.group(1)))
                 .isNotEmpty()
                 .isSubsetOf(KNOWN.names());
     }

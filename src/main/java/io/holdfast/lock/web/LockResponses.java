@@ -7,7 +7,6 @@ import io.holdfast.lock.LockMode;
 import io.holdfast.lock.LockName;
 import io.holdfast.lock.LockQueries.HeldLock;
 import io.holdfast.lock.LockResult.Converted;
-import io.holdfast.lock.LockResult.Granted;
 import io.holdfast.lock.LockTicketView;
 import io.holdfast.lock.LockView;
 import io.holdfast.lock.LockWaiter;

@@ -100,14 +100,16 @@ final class LockTickets extends TicketReplies<LockMachine, LockTickets.TicketExp
             Function<Problem, RuntimeException> refuse) {
         var ticket = found.ticket();
         if (isWaiting(found)) {
-            return ResponseEntity.accepted().body(AcquisitionResponses.waiting(ticket, found.waits(), nowMillis, leases));
+            return ResponseEntity.accepted()
+                    .body(AcquisitionResponses.waiting(ticket, found.waits(), nowMillis, leases));
         }
         if (ticket.holds().size() < ticket.grants().size()) {
             throw refuse.apply(failure(ticket));
         }
         return ResponseEntity.ok(
                 ticket.holds().size() == 1
-                        ? AcquisitionResponses.HeldView.of(ticket, ticket.holds().getFirst(), nowMillis, ttlMillis)
+                        ? AcquisitionResponses.HeldView.of(
+                                ticket, ticket.holds().getFirst(), nowMillis, ttlMillis)
                         : AcquisitionResponses.HeldAllView.of(ticket, nowMillis, ttlMillis));
     }
 

@@ -1,15 +1,11 @@
 package io.holdfast.lock.web;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.holdfast.lock.Grant;
 import io.holdfast.lock.LockMode;
-import io.holdfast.lock.LockResult.Claimed;
-import io.holdfast.lock.LockResult.GrantedAll;
 import io.holdfast.lock.LockTicketView;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** JSON responses of requests for several locks. */
 final class MultiLockResponses {

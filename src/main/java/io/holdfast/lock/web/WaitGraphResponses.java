@@ -5,7 +5,6 @@ import io.holdfast.cluster.SessionLeases;
 import io.holdfast.lock.LockMode;
 import io.holdfast.lock.LockQueries;
 import io.holdfast.lock.LockTicketState;
-import io.holdfast.lock.LockTicketView;
 import io.holdfast.lock.LockWaiter;
 import io.holdfast.lock.WaitChain;
 import io.holdfast.lock.WaitEdge;

@@ -291,7 +291,8 @@ final class ShardState {
             groups.alive += alive ? 1 : -1;
         }
         int free = Math.max(1, settings.groupConcurrency()) - group.inFlight;
-        boolean isHeld = group.isBeingDeadLettered || groupPauses.receiving(group.name).active();
+        boolean isHeld =
+                group.isBeingDeadLettered || groupPauses.receiving(group.name).active();
         int deliverable = free > 0 && !isHeld && firstOf(group) != MessageSlab.NONE ? Math.min(free, group.ready()) : 0;
         fresh += Math.max(0, groups.offer(group, deliverable, deliverable > 0 && !groupRates.holdsBack(group.name)));
         if (group.members == 0) {

@@ -12,7 +12,6 @@ import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
 import io.holdfast.web.event.EventReader.EventView;
 import io.holdfast.web.event.EventReader.EventsView;
-import io.holdfast.web.routing.StreamRelay;
 import io.holdfast.web.ticket.LongPoll;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -3,7 +3,6 @@ package io.holdfast.web.routing;
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.web.Api;
 import io.holdfast.web.BufferedRequest;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.InputStream;

@@ -51,7 +51,8 @@ class EnvelopeTest {
         var type = "a/" + "b".repeat(Envelope.CONTENT_TYPE_LENGTH_MAX - 2);
         var name = "n".repeat(Envelope.NAME_LENGTH_MAX);
 
-        assertThat(Envelope.fromPayload(Envelope.of(type, most, BODY).toPayload()).attributes())
+        assertThat(Envelope.fromPayload(Envelope.of(type, most, BODY).toPayload())
+                        .attributes())
                 .isEqualTo(most);
         assertThatCode(() -> Envelope.of("a/b", Map.of(name, ""), BODY)).doesNotThrowAnyException();
         refused(type + "b", Map.of());
@@ -71,7 +72,8 @@ class EnvelopeTest {
 
     @Test
     void aCorruptEnvelopeIsAnError() {
-        var sealed = Envelope.of("a/b", Map.of("n", "v"), new byte[0]).toPayload().bytes();
+        var sealed =
+                Envelope.of("a/b", Map.of("n", "v"), new byte[0]).toPayload().bytes();
 
         for (int length = 0; length < sealed.length; length++) {
             var cut = Arrays.copyOf(sealed, length);

@@ -1,20 +1,20 @@
 package io.holdfast.cli;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.cli.RecordingServer.Request;
 import java.io.IOException;
+import java.net.URLDecoder;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.ArrayList;
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
+import java.util.List;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import java.net.URLDecoder;
-import io.holdfast.cli.RecordingServer.Request;
 
 /** Tests what all commands do with their arguments. */
 class ArgumentsTest extends CommandTest {
@@ -107,7 +107,19 @@ class ArgumentsTest extends CommandTest {
                 "backup",
                 "backup save",
                 "backup restore",
-                "doctor now", "session end", "node remove n1", "regions prefer", "locks --url", "lock .. -- true", "lock job ls", "lock job --", "lock a b -- true", "lock job --ttl 2h -- true", "lock job --min-hold soon -- true", "lock job --mode Y -- true", "--url ftp://a status"
+                "doctor now",
+                "session end",
+                "node remove n1",
+                "regions prefer",
+                "locks --url",
+                "lock .. -- true",
+                "lock job ls",
+                "lock job --",
+                "lock a b -- true",
+                "lock job --ttl 2h -- true",
+                "lock job --min-hold soon -- true",
+                "lock job --mode Y -- true",
+                "--url ftp://a status"
             })
     void invalidArgumentsAreUsageErrors(String command) {
         var refused = run(command);
@@ -180,7 +192,9 @@ class ArgumentsTest extends CommandTest {
 
     @Test
     void versionIsThatOfTheProject() throws IOException {
-        assertThat(Path.of("pom.xml")).content().contains("<version>" + run("version").output().strip() + "</version>");
+        assertThat(Path.of("pom.xml"))
+                .content()
+                .contains("<version>" + run("version").output().strip() + "</version>");
         assertThat(run("version -o table").output()).matches("\\S+ \\((commit \\p{XDigit}+, )?feature level \\d+\\)\n");
     }
 

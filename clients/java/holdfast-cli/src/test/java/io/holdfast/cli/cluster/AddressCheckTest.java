@@ -67,7 +67,8 @@ class AddressCheckTest extends CommandTest {
         keytool("-alias node -dname CN=node -signer ca -ext san=ip:%s -startdate %s -validity %d"
                 .formatted(address, start, days));
         var store = KeyStore.getInstance(home.resolve("node.p12").toFile(), PASSWORD);
-        var authority = Base64.getMimeEncoder().encodeToString(store.getCertificate("ca").getEncoded());
+        var authority = Base64.getMimeEncoder()
+                .encodeToString(store.getCertificate("ca").getEncoded());
         Files.writeString(
                 home.resolve("ca.pem"), "-----BEGIN CERTIFICATE-----\n" + authority + "\n-----END CERTIFICATE-----\n");
         store.deleteEntry("ca");
@@ -79,8 +80,10 @@ class AddressCheckTest extends CommandTest {
     }
 
     private void keytool(String options) throws IOException, InterruptedException {
-        var command = words("-J-XX:TieredStopAtLevel=1 -genkeypair -keyalg EC -keystore node.p12 -storepass secret " + options);
-        var builder = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+        var command = words(
+                "-J-XX:TieredStopAtLevel=1 -genkeypair -keyalg EC -keystore node.p12 -storepass secret " + options);
+        var builder = new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
         builder.command().addAll(command);
         assertThat(builder.directory(home.toFile()).start().waitFor()).isZero();
     }

@@ -2,11 +2,11 @@ package io.holdfast.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.cli.CommandTest;
+import io.holdfast.cli.RecordingServer.Request;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import io.holdfast.cli.RecordingServer.Request;
-import io.holdfast.cli.CommandTest;
 
 /** Tests the commands for the cluster with responses that a healthy one does not give. */
 class ClusterCommandsTest extends CommandTest {
@@ -88,10 +88,10 @@ class ClusterCommandsTest extends CommandTest {
     @ParameterizedTest
     @CsvSource({"ALIVE, 5, MATCHING, 0", "ALIVE, 5, DISPUTED, 1", "FAILED, 4, UNVERIFIED, 1"})
     void verifyFailsUnlessEveryReplicaMatches(String state, int check, String verdict, int exitCode) {
-        node.answers(202, "{\"groups\":[{\"group\":\"g\",\"id\":5}]}").answers(200, """
+        node.answers(202, "{\"groups\":[{\"group\":\"g\",\"id\":5}]}")
+                .answers(200, """
                 {"nodes":[{"node":"n1","state":"%s"}],
-                 "groups":[{"group":"g","replicas":[{"node":"n1","fullCheck":{"id":%d,"verdict":"%s"}}]}]}"""
-                .formatted(state, check, check == 5 ? verdict : "MATCHING"));
+                 "groups":[{"group":"g","replicas":[{"node":"n1","fullCheck":{"id":%d,"verdict":"%s"}}]}]}""".formatted(state, check, check == 5 ? verdict : "MATCHING"));
 
         var verified = run("verify");
 

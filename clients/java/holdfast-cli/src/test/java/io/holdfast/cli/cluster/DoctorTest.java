@@ -2,15 +2,15 @@ package io.holdfast.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.cli.CommandTest;
+import io.holdfast.cli.RecordingServer;
+import io.holdfast.cli.RecordingServer.Request;
+import io.holdfast.cli.core.Build;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import io.holdfast.cli.RecordingServer.Request;
-import io.holdfast.cli.core.Build;
-import io.holdfast.cli.CommandTest;
-import io.holdfast.cli.RecordingServer;
 
 /** Tests the lines and exit codes of {@code doctor}, and the reference to it in {@code status}. */
 class DoctorTest extends CommandTest {
@@ -148,8 +148,7 @@ class DoctorTest extends CommandTest {
     @ParameterizedTest
     @CsvSource({"true, 0, is not reachable from here", "false, 1, refuses connections"})
     void advertisedUrlsAreRequiredOnlyForRedirects(boolean forwarding, int exitCode, String expected) {
-        answerUpToDiagnosis(twoNodes(forwarding, "http://127.0.0.1:1"))
-                .answers(200, HEALTHY);
+        answerUpToDiagnosis(twoNodes(forwarding, "http://127.0.0.1:1")).answers(200, HEALTHY);
 
         var checked = run("doctor");
 
@@ -178,9 +177,8 @@ class DoctorTest extends CommandTest {
 
         assertThat(status.exitCode()).isZero();
         assertThat(status.output())
-                .endsWith(
-                        "alive.\nDiagnosis: critical (node-down, dead-letters). For remedies, run: holdfast --url "
-                                + node.url() + " doctor\n");
+                .endsWith("alive.\nDiagnosis: critical (node-down, dead-letters). For remedies, run: holdfast --url "
+                        + node.url() + " doctor\n");
     }
 
     @ParameterizedTest
@@ -238,7 +236,8 @@ class DoctorTest extends CommandTest {
     }
 
     private RecordingServer answerUpToDiagnosis(String cluster) {
-        var caller = "{\"featureLevel\":%d,\"version\":\"%s\"}".formatted(Build.FEATURE_LEVEL, run("version").output().strip());
+        var caller = "{\"featureLevel\":%d,\"version\":\"%s\"}"
+                .formatted(Build.FEATURE_LEVEL, run("version").output().strip());
         return node.answers(200, "").answers(200, caller).answers(200, cluster);
     }
 }

@@ -1,22 +1,22 @@
 package io.holdfast.cli.cluster;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.cli.CommandTest;
+import io.holdfast.cli.RecordingServer;
+import io.holdfast.cli.core.Document;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import io.holdfast.cli.core.Document;
-import io.holdfast.cli.CommandTest;
-import io.holdfast.cli.RecordingServer;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the commands that {@code doctor} prints, as if a user had pasted them into a shell. */
 @DisabledOnOs(OS.WINDOWS)
@@ -59,7 +59,8 @@ class SuggestedCommandsTest extends CommandTest {
         assertThat(pasted.output()).hasLineCount(1).doesNotContainPattern(UNPRINTABLE);
         assertThat(node.requests()).singleElement().satisfies(request -> {
             assertThat(request.line()).isEqualTo("POST /api/v1/queues/json/pause");
-            assertThat(Document.JSON.readTree(request.body()).path("group").asString()).isEqualTo(group);
+            assertThat(Document.JSON.readTree(request.body()).path("group").asString())
+                    .isEqualTo(group);
         });
         assertThat(home.resolve("made")).doesNotExist();
     }
@@ -111,7 +112,9 @@ class SuggestedCommandsTest extends CommandTest {
         node.answers(200, "")
                 .answers(200, "{}")
                 .answers(200, "{}")
-                .answers(200, Document.JSON.writeValueAsString(Map.of("status", "warning", "findings", List.of(finding))));
+                .answers(
+                        200,
+                        Document.JSON.writeValueAsString(Map.of("status", "warning", "findings", List.of(finding))));
         var checked = run(call);
         assertThat(checked.exitCode()).as(checked.output()).isZero();
         assertThat(node.requests()).hasSize(4);
@@ -131,7 +134,8 @@ class SuggestedCommandsTest extends CommandTest {
         try (var other = new RecordingServer()) {
             run("context add other --url " + other.url());
             run("context add prod --url " + node.url());
-            var command = report(call.replace("@", node.url()), "g", List.of("queue", "resume", "q")).getLast();
+            var command = report(call.replace("@", node.url()), "g", List.of("queue", "resume", "q"))
+                    .getLast();
             environment.remove("HOLDFAST_URL");
 
             assertThat(command.strip()).isEqualTo(start.replace("@", node.url()) + " queue resume q");

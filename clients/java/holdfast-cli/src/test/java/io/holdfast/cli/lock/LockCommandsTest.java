@@ -2,13 +2,13 @@ package io.holdfast.cli.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.cli.CommandTest;
+import io.holdfast.cli.RecordingServer;
+import io.holdfast.cli.RecordingServer.Request;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import io.holdfast.cli.RecordingServer.Request;
-import io.holdfast.cli.CommandTest;
-import io.holdfast.cli.RecordingServer;
 
 /** Tests the commands for locks up to the start of a command, which needs a process of its own. */
 class LockCommandsTest extends CommandTest {
@@ -60,6 +60,8 @@ class LockCommandsTest extends CommandTest {
     }
 
     private List<Request> acquisitions() {
-        return node.requests().stream().filter(request -> request.target().contains("acquire")).toList();
+        return node.requests().stream()
+                .filter(request -> request.target().contains("acquire"))
+                .toList();
     }
 }
