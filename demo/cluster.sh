@@ -21,8 +21,8 @@ prepare_cluster() {
 
   ln -s "${DEMO%/*}/holdfast" "$TOUR/holdfast"
   grep -sE '^(export +)?(JAVA_HOME|HOLDFAST_(JAR|JAVA_OPTS|UP_SECONDS))=' "$DEMO/../.env" >"$TOUR/.env" || true
-  # curl reads no settings of the user, and uses no proxy.
-  : >"$TOUR/.curlrc"
+  # curl retries during an election, and ignores the user's settings and proxy.
+  printf '%s\n' 'max-time = 30' 'retry = 10' 'retry-delay = 1' >"$TOUR/.curlrc"
   export PATH=$TOUR:$PATH CURL_HOME=$TOUR no_proxy='*'
   if command -v redis-server >/dev/null; then start_redis "$base"; fi
 }
@@ -47,9 +47,9 @@ start_redis() { # port
 
 url() { echo "http://127.0.0.1:$((HOLDFAST_HTTP_BASE + ${1#n}))"; } # node
 
-# Sends a request, and retries it during an election. The tour polls with this function, because curl starts quickly.
+# Sends a request. The tour polls with this function, because curl starts quickly.
 request() { # node, path, options for curl...
-  curl -s --max-time 30 --retry 10 --retry-delay 1 -H "Idempotency-Key: $RANDOM-$RANDOM-$RANDOM" "$(url "$1")/api/v1$2" "${@:3}"
+  curl -s -H "Idempotency-Key: $RANDOM-$RANDOM-$RANDOM" "$(url "$1")/api/v1$2" "${@:3}"
 }
 
 # Prints the first string with this name in the JSON of the last output.

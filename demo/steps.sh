@@ -27,7 +27,7 @@ show_locks() {
 
   narrate "Now nobody reads. Carol's fencing token lets a database reject late requests from earlier holders."
   run holdfast lock catalog --owner carol -- printenv HOLDFAST_TOKEN
-  [ "$OUTPUT" -gt "$shared" ] || fail "the token is not higher than $shared"
+  [ "$(grep -xE '[0-9]+' <<<"$OUTPUT")" -gt "$shared" ] || fail "the token is not higher than $shared"
   check "the writer holds the lock, with a higher token"
 }
 
@@ -59,14 +59,14 @@ mirrored to Redis: docs/reference/queue-mirror.md"
   run sh -c 'seq -f order-%g 3 | holdfast queue send orders --lines'
 
   narrate "A consumer receives an order, which hides it for one second, and never acknowledges it."
-  run holdfast queue receive orders --wait 20s --visibility 1s
-  abandoned=$(grep -o '^order-[0-9]' <<<"$OUTPUT")
+  run sh -c 'holdfast queue receive orders --wait 20s --visibility 1s 2>/dev/null'
+  abandoned=$OUTPUT
 
   narrate "A worker runs a command for each order, and acknowledges the order if the command succeeds."
   local worker=(holdfast queue receive orders --follow -- sh -c 'echo "$(cat), attempt $HOLDFAST_ATTEMPT"')
   print_command "${worker[@]}"
   "${worker[@]}" >"$TOUR/handled" &
-  await '"ready":0,"inFlight":0,"delayed":0' request n1 /queues/orders/stats
+  await 'order-1.*order-2.*order-3' sh -c 'sort "$0" | xargs' "$TOUR/handled"
   kill "$!"
   wait "$!" || true
   print_output "$TOUR/handled"
