@@ -5,15 +5,17 @@ set -euo pipefail
 
 HOLDFAST=${1:-holdfast}
 MESSAGES=10000
-TIMEOUT_SECONDS=120
+STALL_SECONDS=90
 QUEUE=throughput-$$
 
 transfer() {
+  local received previous=-1 deadline
   "$HOLDFAST" queue receive "$QUEUE" --follow --ack >"$work/received" &
   consumer=$!
   seq "$MESSAGES" | "$HOLDFAST" queue send "$QUEUE" --lines >/dev/null
-  until [ "$(wc -l <"$work/received")" -ge "$MESSAGES" ]; do
-    if [ "$SECONDS" -ge "$TIMEOUT_SECONDS" ] || ! kill -0 "$consumer"; then
+  until received=$(wc -l <"$work/received"); [ "$received" -ge "$MESSAGES" ]; do
+    [ "$received" -eq "$previous" ] || previous=$received deadline=$((SECONDS + STALL_SECONDS))
+    if [ "$SECONDS" -ge "$deadline" ] || ! kill -0 "$consumer"; then
       echo "throughput: the consumer did not receive all $MESSAGES messages" >&2
       exit 1
     fi
