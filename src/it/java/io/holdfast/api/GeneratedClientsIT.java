@@ -129,6 +129,7 @@ class GeneratedClientsIT {
 
     /** Runs the command of the manual. */
     @Test
+    @ProveOnly
     void goClientOfTheLatestReleaseWorksAgainstAFollower() throws Exception {
         new Tool("go").isNeeded();
         assumeTrue(

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 class OverlayProceduresIT extends ProcedureSteps {
 
     @Test
+    @ProveOnly
     void uninstallingKeepsTheDataUntilItIsDeleted() {
         install();
         uninstall();

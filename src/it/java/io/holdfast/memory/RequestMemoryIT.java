@@ -11,6 +11,7 @@ import io.holdfast.harness.FailureArtifacts;
 import io.holdfast.harness.ProcessCluster;
 import io.holdfast.memory.ApiOperation.Slot;
 import io.holdfast.memory.RawConnection.Response;
+import io.holdfast.testing.ProveOnly;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -254,6 +255,7 @@ class RequestMemoryIT {
 
     @TestFactory
     @Order(5)
+    @ProveOnly
     Stream<DynamicTest> requestsFarBeyondEachLimitAreRefused() {
         return forEach(_ -> true, operation -> {
             var path = operation.path(SCRATCH);

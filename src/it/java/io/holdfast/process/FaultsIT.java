@@ -48,6 +48,7 @@ class FaultsIT {
 
     @Test
     @Tag(Lane.SIGNALS)
+    @ProveOnly
     void exclusionAndCachesHoldWhenTheLeaderIsPausedPastAnElection() {
         SharedFault.inject(Fault.pause(cluster), exclusionAndCaches());
     }

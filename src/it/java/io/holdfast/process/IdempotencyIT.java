@@ -14,6 +14,7 @@ import io.holdfast.harness.RetryingClient;
 import io.holdfast.linearizability.HoldMode;
 import io.holdfast.linearizability.LockOutput;
 import io.holdfast.testing.Eventually;
+import io.holdfast.testing.ProveOnly;
 import io.holdfast.workload.LoadPhases;
 import io.holdfast.workload.LockAnswer;
 import io.holdfast.workload.LockAnswer.Granted;
@@ -97,12 +98,14 @@ class IdempotencyIT {
     }
 
     @Test
+    @ProveOnly
     void repeatedRequestsHaveOneEffectWhenTheLeaderShutsDown() {
         repeatWhile("stop", cluster::stop, cluster::start);
     }
 
     @Test
     @Tag(Lane.SIGNALS)
+    @ProveOnly
     void repeatedRequestsHaveOneEffectWhenTheLeaderIsPaused() {
         repeatWhile("pause", cluster::pause, cluster::resume);
     }

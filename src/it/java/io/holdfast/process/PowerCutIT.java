@@ -103,6 +103,7 @@ class PowerCutIT {
      * in memory.
      */
     @Test
+    @ProveOnly
     void writeIsNotAcknowledgedIfNoFollowerCanPersistIt() throws IOException {
         var leader = cluster.awaitLeader();
         var followers = cluster.namesWithout(leader);
@@ -122,6 +123,7 @@ class PowerCutIT {
 
     /** A node that forgets its vote could elect a second leader for the term. */
     @Test
+    @ProveOnly
     void aVoteSurvivesAPowerCut() throws IOException {
         var leader = cluster.awaitLeader();
         var voter = cluster.namesWithout(leader).getFirst();

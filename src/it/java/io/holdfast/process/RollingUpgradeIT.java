@@ -20,6 +20,7 @@ import io.holdfast.harness.RetryingClient;
 import io.holdfast.harness.ServiceGap;
 import io.holdfast.harness.Stalls;
 import io.holdfast.testing.Eventually;
+import io.holdfast.testing.ProveOnly;
 import io.holdfast.testing.SpeedBound;
 import io.holdfast.workload.MixedLoad;
 import java.io.IOException;
@@ -61,6 +62,16 @@ class RollingUpgradeIT {
     @Test
     @FindingScenario(UPGRADE_UNFINISHED)
     void nothingIsLostOrRefusedAndTheReplicasMatchAfterEachStep(@TempDir Path directory) throws IOException {
+        upgradeUnderLoad(directory, false);
+    }
+
+    @Test
+    @ProveOnly
+    void unfinishedUpgradeIsRolledBackAndRepeated(@TempDir Path directory) throws IOException {
+        upgradeUnderLoad(directory, true);
+    }
+
+    private static void upgradeUnderLoad(Path directory, boolean rollsBackFirst) throws IOException {
         assumeTrue(
                 Files.exists(RELEASED_JAR) || "required".equals(System.getProperty("holdfast.upgrade")),
                 "run tools/prove/build-release first");
@@ -75,7 +86,9 @@ class RollingUpgradeIT {
             load.awaitWritesThroughAllNodes(WRITES_BETWEEN, TIMEOUT);
             var releasedClient = directory.resolve("holdfast");
             new Tool("curl").run("-fsS", "-o", releasedClient.toString(), cluster.url("n1") + "/cli/holdfast");
-            rollBack(cluster, api, load, upgraded, released);
+            if (rollsBackFirst) {
+                rollBack(cluster, api, load, upgraded, released);
+            }
             load.spare(() -> awaitDoctorSuccess(CommandLineProgram.path(), cluster));
 
             Runnable noCriticalFindings;
@@ -94,7 +107,7 @@ class RollingUpgradeIT {
             }
 
             load.conclude();
-            System.out.printf("rollback and upgrade: %s%n", load);
+            System.out.printf("whole run: %s%n", load);
             assertThat(load.failures().keySet()).noneMatch(failure -> failure.contains("this version"));
             // Last, because a stall of the machine skips the rest of the test.
             noCriticalFindings.run();

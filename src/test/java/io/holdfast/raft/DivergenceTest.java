@@ -20,6 +20,7 @@ import io.holdfast.raft.storage.Divergence;
 import io.holdfast.session.SessionCommand;
 import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
+import io.holdfast.testing.ProveOnly;
 import io.holdfast.testing.Slow;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -272,6 +273,7 @@ class DivergenceTest {
     }
 
     @Test
+    @ProveOnly
     void twoDivergedReplicasOfFiveNeverLeadAndAreRebuiltOnceTheirQuarantinesAreDeleted() throws Exception {
         start(5, NEVER, DivergenceAction.REBUILD);
         var victims = List.of("n1", "n2");
@@ -309,6 +311,7 @@ class DivergenceTest {
     }
 
     @Test
+    @ProveOnly
     void nodeIsRebuiltDespiteADeadEdgeNodeButOnlyWithAMajorityAtItsStart() throws Exception {
         start(NEVER, DivergenceAction.REBUILD);
         cluster.role("e1", NodeRole.EDGE).join("e1");

@@ -11,6 +11,7 @@ import io.holdfast.raft.storage.DataDirectory;
 import io.holdfast.session.SessionCommand.OpenSession;
 import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
+import io.holdfast.testing.ProveOnly;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -193,6 +194,7 @@ class OutdatedDiskTest {
     }
 
     @Test
+    @ProveOnly
     void nodeThatOutlivedItsPartnerVotesOnceAnOperatorAcceptsItsDisk() throws Exception {
         try (var cluster = LocalCluster.open(root, 3, 1).startAll()) {
             awaitActivity(cluster, 1);
@@ -218,6 +220,7 @@ class OutdatedDiskTest {
     }
 
     @Test
+    @ProveOnly
     void outdatedDiskThatAnOperatorHasAcceptedStaysAccepted() throws Exception {
         try (var cluster = LocalCluster.open(root, 3, 1).startAll()) {
             openSessions(cluster);
@@ -274,6 +277,7 @@ class OutdatedDiskTest {
 
     /** The member list of each node names no other one. */
     @Test
+    @ProveOnly
     void nodesOfAGrownClusterAskTheStoredMembers() throws IOException {
         try (var cluster = LocalCluster.open(root, 1, 0).startAll()) {
             cluster.grow("n2", "n3");
