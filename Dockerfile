@@ -49,8 +49,8 @@ USER 10001:10001
 FROM node AS trained
 COPY docker/train ./bin/
 RUN bash bin/train /tmp/holdfast.aot
-# The command line writes its archive when it first runs. As in docker/train, a small heap keeps pointers compressed.
-RUN JAVA_TOOL_OPTIONS=-Xmx1g HOLDFAST_CLI_ARCHIVE=/tmp/holdfast-cli.jsa /holdfast/bin/holdfast version && test -s /tmp/holdfast-cli.jsa
+# The command line writes its archive when it first runs.
+RUN HOLDFAST_CLI_ARCHIVE=/tmp/holdfast-cli.jsa /holdfast/bin/holdfast version && test -s /tmp/holdfast-cli.jsa
 
 FROM node
 COPY --from=trained /tmp/holdfast.aot /tmp/holdfast-cli.jsa ./

@@ -97,7 +97,7 @@ record_node_processes() {
       # Unit tests start only stubs.
       if [[ ${session[$job]} = "$id" && ${STAGE[$job]} != unit ]]; then echo "$seconds" >"$CI_STATE/$job.nodes/$pid"; fi
     done
-  done < <(ps -ww -C java -o sid=,pid=,times=,args= | grep -E '^[0-9 ]+/.*holdfast\.jar .*--server\.port=')
+  done < <(ps -ww -C java -o sid=,pid=,times=,args= | grep -E '^[0-9 ]+/.*holdfast\.jar .*--server\.port=' | grep -v '\.StubNode ')
 }
 
 finish_job() { # job

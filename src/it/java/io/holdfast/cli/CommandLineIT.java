@@ -283,6 +283,16 @@ class CommandLineIT {
     }
 
     @Test
+    void followerAcknowledgesOnlyWhatAPipeHasRead() {
+        assertThat(run(0, """
+                holdfast queue create cli.piped >/dev/null
+                seq 300 | holdfast queue send cli.piped --lines >/dev/null
+                holdfast queue receive cli.piped --follow --ack | { read -r first; echo "$first"; sleep 1; } || echo "exit $?"
+                holdfast queue purge cli.piped
+                """)).isEqualTo("1\nexit 141\nForgot 299 messages of cli.piped.\n");
+    }
+
+    @Test
     void programHasTheVersionAndFeatureLevelOfTheServer() {
         assertThat(run(0, "holdfast doctor || true")).contains("this client has the server's version");
     }

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a command under {@code holdfast lock} has its surroundings, and does not outlive the lock. */
 @EnabledOnOs(OS.LINUX)
@@ -44,7 +46,7 @@ class LockCommandIT {
         var second = run("./holdfast lock cron --min-hold 10m -- echo first && ./holdfast lock cron -- echo second");
 
         assertThat(second.exitCode()).isEqualTo(75);
-        assertThat(second.output()).startsWith("first\n").doesNotContain("second\n");
+        assertThat(second.output()).startsWith("first\n").contains("minimum hold").doesNotContain("second\n");
     }
 
     @Test
@@ -77,14 +79,26 @@ class LockCommandIT {
         assertThat(lost.output()).contains("the lock was lost").endsWith("holder 76\nended\n");
     }
 
+    /** The program {@code timeout} creates a process group. */
+    @ParameterizedTest
+    @ValueSource(strings = {"KILL", "STOP"})
+    void commandEndsIfTheProgramIsKilledOrStalls(String signal) {
+        assertThat(run("name=" + signal + "\n" + """
+                ./holdfast lock "$name" --ttl 10s -- timeout 600 sh -c 'trap "" TERM; sleep 600 & printf "%s\\n" $! $$ >"$0"; wait' "$name" &
+                started "$name" 2
+                kill "-$name" $!
+                ended "$name"
+                kill -CONT $! 2>/dev/null; wait
+                """).output()).contains("terminating the command", "ended\n");
+    }
+
     @Test
-    void commandEndsIfTheProgramIsKilled() {
+    void commandGetsTheCallersVariablesAndFunctions() {
         assertThat(run("""
-                ./holdfast lock orphaned --ttl 10s -- sh -c 'trap "" TERM; sleep 600 & printf "%s\\n" $! $$ >orphaned; wait' &
-                started orphaned 2
-                kill -KILL $!
-                ended orphaned
-                """).output()).endsWith("ended\n");
+                work() { echo "$archive $root $JAVA_TOOL_OPTIONS $(printenv my.name) $(printf %s "$latin" | od -An -tx1)"; }
+                export -f work
+                env archive=a root=r JAVA_TOOL_OPTIONS=-XX:+UseG1GC my.name=n latin=$'\\374' ./holdfast lock variables -- bash -c work
+                """)).isEqualTo(new Outcome(0, "a r -XX:+UseG1GC n  fc\n"));
     }
 
     @Test

@@ -40,7 +40,7 @@ final class ArgumentParser {
         parser.addMixin("shared", options);
         var name = parser.getCommandName();
         try {
-            var parsed = parser.parseArgs(withSeparator(arguments).toArray(String[]::new));
+            var parsed = parser.parseArgs(withSeparator(name, arguments).toArray(String[]::new));
             parsed.matchedOptionsSet().forEach(option -> requireValue(name, option));
         } catch (ParameterException e) {
             throw misused(name + ": " + describe(e));
@@ -59,13 +59,13 @@ final class ArgumentParser {
                 .toArray();
     }
 
-    /** In the last position, {@code --} is also an operand. Otherwise an empty list of tags would purge a cache. */
-    private static List<String> withSeparator(List<String> arguments) {
+    /** A last {@code --} is an operand where a script's empty list of filters would otherwise select everything. */
+    private static List<String> withSeparator(String command, List<String> arguments) {
         var marked = new ArrayList<>(arguments);
         int at = arguments.indexOf("--");
         if (at >= 0) {
             marked.set(at, SEPARATOR);
-            if (at == arguments.size() - 1) {
+            if (at == arguments.size() - 1 && command.matches("cache purge|queue redrive")) {
                 marked.add("--");
             }
         }

@@ -17,6 +17,8 @@ import java.util.Map;
 /** The entry point. The system properties come from the script that starts the jar, and say what Java cannot find out. */
 public final class Main {
 
+    private static final String HIDDEN = "HOLDFAST_CALLER_";
+
     private Main() {}
 
     public static void main(String[] arguments) {
@@ -54,14 +56,18 @@ public final class Main {
                 Signals.OF_PROCESS);
     }
 
-    /** Returns the caller's environment, in which the script has replaced the locale. */
+    /** Returns the caller's environment, with the variables that the script has hidden from the JVM. */
     private static Map<String, String> environment() {
-        var locale = System.getProperty("holdfast.locale");
-        if (locale == null) {
-            return System.getenv();
+        if (!System.getenv().containsKey(HIDDEN + "LC_ALL")) {
+            return System.getenv(); // on Windows, its names ignore case
         }
         var environment = new HashMap<>(System.getenv());
-        environment.compute("LC_ALL", (_, _) -> locale.isEmpty() ? null : locale);
+        System.getenv().forEach((name, value) -> {
+            if (name.startsWith(HIDDEN)) {
+                environment.remove(name);
+                environment.compute(name.substring(HIDDEN.length()), (_, _) -> value.isEmpty() ? null : value);
+            }
+        });
         return environment;
     }
 

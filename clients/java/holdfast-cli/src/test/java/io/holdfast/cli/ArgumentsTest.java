@@ -184,7 +184,16 @@ class ArgumentsTest extends CommandTest {
     }
 
     @Test
-    void trailingSeparatorIsAnOperand() {
+    void trailingSeparatorDoesNotReplaceStandardInput() {
+        setInput("in");
+
+        run("queue send jobs --");
+
+        assertThat(node.requests()).singleElement().extracting(Request::body).isEqualTo("in");
+    }
+
+    @Test
+    void trailingSeparatorDoesNotWidenAPurge() {
         run("cache purge users --");
 
         assertThat(node.requests()).singleElement().extracting(Request::body).isEqualTo("{\"tags\":[\"--\"]}");

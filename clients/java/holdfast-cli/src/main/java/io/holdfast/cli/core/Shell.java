@@ -55,8 +55,13 @@ public record Shell(
     /** Prepares a process with this directory and environment. */
     public ProcessBuilder process(List<String> command) {
         var builder = new ProcessBuilder(command).directory(directory.toFile());
-        builder.environment().clear();
-        builder.environment().putAll(environment);
+        var inherited = builder.environment();
+        inherited.keySet().retainAll(environment.keySet());
+        environment.forEach((name, value) -> {
+            if (!value.equals(inherited.get(name))) { // an untouched variable keeps its bytes, even if they are no text
+                inherited.put(name, value);
+            }
+        });
         return builder;
     }
 

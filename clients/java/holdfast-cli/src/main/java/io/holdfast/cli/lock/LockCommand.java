@@ -130,7 +130,12 @@ public final class LockCommand {
         try {
             return client.locks().acquire(name, options);
         } catch (LockHeldException | DeadlockException e) {
-            var advice = timeout.isZero() ? "; add --wait 30s to wait for it" : "";
+            // After waiting out a minimum hold, a cron job would run a second time.
+            boolean isReleased =
+                    e instanceof LockHeldException held && held.obstacle().holders() == 0;
+            var advice = isReleased
+                    ? ", because of a minimum hold or a lock-delay"
+                    : timeout.isZero() ? "; add --wait 30s to wait for it" : "";
             throw new CommandFailure(CommandFailure.NOTHING, Formats.printable(e.getMessage() + advice));
         } catch (HoldfastException e) {
             throw Problem.of(e).report(invocation, name + " was not acquired");

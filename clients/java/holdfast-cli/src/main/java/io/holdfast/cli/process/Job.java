@@ -8,11 +8,11 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * A command and all the processes that it starts. It has the standard streams of this program, and is ended if this
- * program dies before the job is closed. A program runs at most one job, and no other process beside it.
+ * program dies or stalls before the job is closed. A program runs at most one job, and no other process beside it.
  */
 public interface Job extends AutoCloseable {
 
-    /** @param grace how long the command may take to stop if this program dies */
+    /** @param grace how long the command may take to stop; this program may stall for five times as long */
     static Job start(List<String> command, Shell shell, Duration grace) throws IOException {
         return Shell.isWindows() ? new WindowsJob(command, shell) : new ProcessGroup(command, shell, grace);
     }

@@ -10,6 +10,8 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Calls the functions of a system library. Each argument is an int, a long or a memory segment. */
@@ -26,6 +28,20 @@ record NativeLibrary(SymbolLookup symbols) {
 
     boolean has(String function) {
         return symbols.find(function).isPresent();
+    }
+
+    /** Returns the strings of a variable such as {@code environ}, each with its address. */
+    Map<String, MemorySegment> strings(String variable) {
+        var strings = new HashMap<String, MemorySegment>();
+        var pointers = symbols.findOrThrow(variable)
+                .reinterpret(ADDRESS.byteSize())
+                .get(ADDRESS, 0)
+                .reinterpret(Long.MAX_VALUE);
+        for (int i = 0; pointers.getAtIndex(ADDRESS, i).address() != 0; i++) {
+            var string = pointers.getAtIndex(ADDRESS, i).reinterpret(Long.MAX_VALUE);
+            strings.put(string.getString(0), string);
+        }
+        return strings;
     }
 
     int call(String function, Object... arguments) {

@@ -13,16 +13,26 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A job on a POSIX system: a process group of its own, which the JDK cannot create. The group's leader is a shell that
- * reads a pipe from this program, and ends the group if that pipe closes.
+ * A job on a POSIX system: a process group of its own, which the JDK cannot create. This program reports the groups of
+ * its descendants to a watchdog every second. If the reports end, the watchdog ends those groups.
  */
 final class ProcessGroup implements Job {
 
-    private static final String WATCHDOG =
-            "trap '' HUP INT QUIT TERM TSTP TTIN TTOU; read -r _; kill -TERM 0; sleep \"$1\"; kill -KILL 0";
+    private static final String WATCHDOG = """
+            trap '' HUP INT QUIT TERM PIPE TSTP TTIN TTOU
+            while read -r -t $(($1 * 5)) report; do groups=$report; done
+            kill -TERM -- $groups 2>/dev/null
+            echo "holdfast: the program has died or stalled, and is losing the lock; terminating the command" >&2
+            sleep "$1" 2>/dev/null
+            kill -KILL -- $groups 2>/dev/null
+            """;
+
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);
 
     private static final int SIGKILL = 9;
     private static final int SIGTERM = 15;
@@ -43,6 +53,9 @@ final class ProcessGroup implements Job {
     private final Arena memory = Arena.ofAuto();
     private final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
     private final List<String> environment;
+    private final int watchdog;
+
+    /** The id of the command, and of the group that it leads. */
     private final int group;
 
     /** The controlling terminal, or -1. */
@@ -60,13 +73,39 @@ final class ProcessGroup implements Job {
         if (C.call("pipe", pipe) != 0) {
             throw new IOException("cannot start the command: too many open files");
         }
-        var watchdogFiles = closing(pipe.getAtIndex(JAVA_INT, 1), 1, 2);
+        int reports = pipe.getAtIndex(JAVA_INT, 1);
+        var watchdogFiles = closing(reports, 1);
         C.call("posix_spawn_file_actions_adddup2", watchdogFiles, pipe.getAtIndex(JAVA_INT, 0), 0);
-        group = spawn(WATCHDOG, List.of(Long.toString(grace.toSeconds())), 0, watchdogFiles);
-        int process = spawn("exec \"$@\"", command, group, closing(pipe.toArray(JAVA_INT)));
+        watchdog = spawn(WATCHDOG, List.of(Long.toString(grace.toSeconds())), watchdogFiles);
+        group = spawn("exec \"$@\"", command, closing(pipe.toArray(JAVA_INT)));
+        C.call("close", pipe.getAtIndex(JAVA_INT, 0));
+        report(reports, "-" + group);
         terminal = C.call("open", memory.allocateFrom("/dev/tty"), 0);
         C.callForPointer("signal", SIGTTOU, SIG_IGN); // lets this program take the terminal back
-        Thread.ofPlatform().daemon().name("job").start(() -> await(process));
+        Thread.ofPlatform().daemon().name("job").start(this::await);
+        Thread.ofPlatform().daemon().name("reports").start(() -> keepReporting(reports));
+    }
+
+    private void keepReporting(int reports) {
+        while (!exitCode.isDone()) {
+            report(reports, groups().mapToObj(id -> "-" + id).collect(Collectors.joining(" ")));
+            LockSupport.parkNanos(REPORT_INTERVAL.toNanos());
+        }
+    }
+
+    private static void report(int reports, String groups) {
+        var line = Arena.ofAuto().allocateFrom(groups + "\n");
+        C.call("write", reports, line, line.byteSize() - 1);
+    }
+
+    /** Returns the command's group, and those that its descendants have created, as {@code timeout} does. */
+    private IntStream groups() {
+        int own = C.call("getpgrp");
+        var others = ProcessHandle.current()
+                .descendants()
+                .mapToInt(process -> C.call("getpgid", (int) process.pid()))
+                .filter(id -> id > 1 && id != watchdog && id != own);
+        return IntStream.concat(IntStream.of(group), others).distinct();
     }
 
     private MemorySegment closing(int... descriptors) {
@@ -78,43 +117,44 @@ final class ProcessGroup implements Job {
         return actions;
     }
 
-    /** Starts a shell script without blocked signals, in the given group or, for 0, in a new one. */
-    private int spawn(String script, List<String> arguments, int inGroup, MemorySegment fileActions)
-            throws IOException {
+    /** Starts a shell script without blocked signals, as the leader of a new group. */
+    private int spawn(String script, List<String> arguments, MemorySegment fileActions) throws IOException {
         var attributes = memory.allocate(STRUCTURE_BYTES, Long.BYTES);
         C.call("posix_spawnattr_init", attributes);
-        C.call("posix_spawnattr_setpgroup", attributes, inGroup);
         C.call("posix_spawnattr_setsigmask", attributes, memory.allocate(STRUCTURE_BYTES, Long.BYTES));
         C.call("posix_spawnattr_setflags", attributes, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK);
-        var words = Stream.concat(Stream.of("sh", "-c", script, "holdfast"), arguments.stream());
+        var words = Stream.concat(Stream.of("bash", "-c", script, "holdfast"), arguments.stream());
         var process = memory.allocate(JAVA_INT);
         int error = C.call(
-                "posix_spawn",
+                "posix_spawnp",
                 process,
-                memory.allocateFrom("/bin/sh"),
+                memory.allocateFrom("bash"),
                 fileActions,
                 attributes,
                 strings(words.toList()),
                 strings(environment));
         if (error != 0) {
-            throw new IOException("cannot start the command: /bin/sh failed with the error number " + error);
+            throw new IOException(
+                    "cannot start the command: it needs bash, whose start failed with the error number " + error);
         }
         return process.get(JAVA_INT, 0);
     }
 
+    /** An unchanged variable keeps its bytes, even if they are no text. */
     private MemorySegment strings(List<String> texts) {
+        var inherited = C.strings("environ");
         var pointers = memory.allocate(ADDRESS, texts.size() + 1L);
         for (int i = 0; i < texts.size(); i++) {
-            pointers.setAtIndex(ADDRESS, i, memory.allocateFrom(texts.get(i)));
+            pointers.setAtIndex(ADDRESS, i, inherited.computeIfAbsent(texts.get(i), memory::allocateFrom));
         }
         return pointers;
     }
 
     /** Waits for any child, so that adopted orphans do not remain as zombies. */
-    private void await(int process) {
+    private void await() {
         var result = memory.allocate(JAVA_INT);
         while (!exitCode.isDone()) {
-            if (C.call("waitpid", -1, result, WUNTRACED) != process) {
+            if (C.call("waitpid", -1, result, WUNTRACED) != group) {
                 continue;
             }
             int status = result.get(JAVA_INT, 0);
@@ -156,25 +196,16 @@ final class ProcessGroup implements Job {
 
     @Override
     public void signal(int number) {
-        C.call("kill", -group, number);
+        groups().forEach(id -> C.call("kill", -id, number));
     }
 
     @Override
     public void terminate(Duration grace) {
-        signalAll(SIGTERM);
+        signal(SIGTERM);
         exitCode.copy()
                 .completeOnTimeout(0, grace.toNanos(), TimeUnit.NANOSECONDS)
                 .join();
-        signalAll(SIGKILL);
-    }
-
-    private void signalAll(int number) {
-        signal(number);
-        ProcessHandle.current()
-                .descendants()
-                .mapToInt(process -> (int) process.pid())
-                .filter(process -> C.call("getpgid", process) != group)
-                .forEach(process -> C.call("kill", process, number));
+        signal(SIGKILL);
     }
 
     @Override
@@ -182,6 +213,6 @@ final class ProcessGroup implements Job {
         if (hasTerminal()) {
             C.call("tcsetpgrp", terminal, C.call("getpgrp"));
         }
-        C.call("kill", group, SIGKILL);
+        C.call("kill", watchdog, SIGKILL);
     }
 }

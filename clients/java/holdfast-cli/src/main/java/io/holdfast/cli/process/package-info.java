@@ -1,2 +1,2 @@
-/** Runs a user's command so that it cannot outlive this program unnoticed. */
+/** Other processes: a user's command, which must not outlive this program, and the reader of the output. */
 package io.holdfast.cli.process;

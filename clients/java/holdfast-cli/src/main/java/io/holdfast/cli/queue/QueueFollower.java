@@ -4,11 +4,13 @@ import io.holdfast.cli.core.CommandFailure;
 import io.holdfast.cli.core.Invocation;
 import io.holdfast.cli.core.Output;
 import io.holdfast.cli.core.Problem;
+import io.holdfast.cli.process.OutputPipe;
 import io.holdfast.client.ClusterUnavailableException;
 import io.holdfast.client.HoldfastException;
 import io.holdfast.client.MessageQueue;
 import io.holdfast.client.OutcomeUnknownException;
 import io.holdfast.client.ReceivedMessage;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,15 +40,22 @@ final class QueueFollower {
         output = invocation.output();
     }
 
-    /** Prints each body and a line break, and acknowledges its message once it is written. */
-    void printAll() throws InterruptedException {
+    /** Prints each body and a line break, and acknowledges its message once it is written and, in a pipe, read. */
+    void printAll() throws IOException, InterruptedException {
+        var pipe = new OutputPipe(invocation.shell());
         while (!stop.isRequested()) {
             var messages = receive(MessageQueue.BATCH_MAX);
             messages.forEach(message -> message.keepHidden(() -> {})); // the reader may be slow
             try {
                 messages.forEach(this::print);
-            } catch (CommandFailure e) {
-                var unwritten = List.copyOf(messages.subList(written.size(), messages.size()));
+                pipe.awaitRead();
+            } catch (CommandFailure | InterruptedException e) {
+                for (long unread = pipe.unreadBytes(); unread > 0 && !written.isEmpty(); ) {
+                    unread -= written.removeLast().body().bytes().length + 1;
+                }
+                var unwritten = messages.stream()
+                        .filter(message -> !written.contains(message))
+                        .toList();
                 acknowledgeWritten();
                 for (var message : unwritten) {
                     settle(message, message::release);

@@ -10,6 +10,7 @@ import io.holdfast.client.ClusterUnavailableException;
 import io.holdfast.client.HoldfastException;
 import io.holdfast.client.MessageQueue;
 import io.holdfast.client.ReceivedMessage;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,7 @@ public final class ReceiveCommand {
                     boolean follow,
             @Option(names = "--ack", description = "acknowledge a message after printing it") boolean ack,
             @Parameters(index = "1..*", paramLabel = "-- COMMAND") @Nullable List<String> operands)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
         var command = operands == null ? List.<String>of() : commandOf(operands);
         if (ack && !command.isEmpty()) {
             throw misused("queue receive: use either --ack or a command, not both");
