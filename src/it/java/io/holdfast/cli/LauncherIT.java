@@ -149,9 +149,10 @@ class LauncherIT {
                 SHORT, "lock", "job", "--ttl", "10s", "--", "bash", "-c", take + "sleep 60 | sleep 60; echo too late");
         assertThat(taken.exitCode()).as(taken.output()).isEqualTo(76);
         assertThat(taken.output()).contains("the lock was lost").doesNotContain("too late");
-        var tooSoonToBeEnded = launcher.run(SHORT, "lock", "job", "--", "bash", "-c", take + "echo done");
-        assertThat(tooSoonToBeEnded.exitCode()).isEqualTo(76);
-        assertThat(tooSoonToBeEnded.output()).contains("done", "the lock was lost while the command ran");
+        var finished = launcher.run(
+                SHORT, "lock", "job", "--ttl", "5m", "--", "bash", "-c", "trap '' TERM; " + take + "echo done");
+        assertThat(finished.exitCode()).isEqualTo(76);
+        assertThat(finished.output()).contains("done", "the lock was lost while the command ran");
 
         assertThat(launcher.run(SHORT, "lock", "job").output()).contains("missing command");
         assertThat(launcher.run(SHORT, "lock", "job", "--ttl", "1s", "--", "true")
