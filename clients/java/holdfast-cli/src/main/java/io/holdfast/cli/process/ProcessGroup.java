@@ -77,9 +77,10 @@ final class ProcessGroup implements Job {
         var watchdogFiles = closing(reports, 1);
         C.call("posix_spawn_file_actions_adddup2", watchdogFiles, pipe.getAtIndex(JAVA_INT, 0), 0);
         watchdog = spawn(WATCHDOG, List.of(Long.toString(grace.toSeconds())), watchdogFiles);
-        group = spawn("exec \"$@\"", command, closing(pipe.toArray(JAVA_INT)));
         C.call("close", pipe.getAtIndex(JAVA_INT, 0));
-        report(reports, "-" + group);
+        // The shell makes the first report itself, because this program may die right after starting it.
+        var script = "echo -$$ >&%1$s && exec \"$@\" %1$s>&-".formatted(reports);
+        group = spawn(script, command, closing());
         terminal = C.call("open", memory.allocateFrom("/dev/tty"), 0);
         C.callForPointer("signal", SIGTTOU, SIG_IGN); // lets this program take the terminal back
         Thread.ofPlatform().daemon().name("job").start(this::await);
@@ -88,14 +89,10 @@ final class ProcessGroup implements Job {
 
     private void keepReporting(int reports) {
         while (!exitCode.isDone()) {
-            report(reports, groups().mapToObj(id -> "-" + id).collect(Collectors.joining(" ")));
+            var ids = groups().mapToObj(id -> "-" + id).collect(Collectors.joining(" ", "", "\n"));
+            C.call("write", reports, Arena.ofAuto().allocateFrom(ids), (long) ids.length());
             LockSupport.parkNanos(REPORT_INTERVAL.toNanos());
         }
-    }
-
-    private static void report(int reports, String groups) {
-        var line = Arena.ofAuto().allocateFrom(groups + "\n");
-        C.call("write", reports, line, line.byteSize() - 1);
     }
 
     /** Returns the command's group, and those that its descendants have created, as {@code timeout} does. */
