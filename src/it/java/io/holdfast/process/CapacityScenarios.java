@@ -95,9 +95,13 @@ final class CapacityScenarios {
         }
         try {
             try (var _ = new Repeater(REQUESTS_MAX - 2, Duration.ZERO, send)) {
-                assertThat(operator.runCommandOf(
-                                operator.awaitFinding(GROUP_SATURATED, subject, "Reduce the requests")))
-                        .contains(queue.name());
+                var finding = operator.awaitFinding(GROUP_SATURATED, subject, "Reduce the requests");
+                // The report has no figures for a group that is changing its leader, as slow links can cause.
+                Eventually.until(
+                        ClusterUser.TIMEOUT,
+                        "the report to name the queue",
+                        () -> operator.runCommandOf(finding),
+                        report -> report.contains(queue.name()));
             }
             try (var _ = new Repeater(send)) {
                 operator.awaitGone(GROUP_SATURATED, subject);
