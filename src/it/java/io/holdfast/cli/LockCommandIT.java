@@ -46,7 +46,10 @@ class LockCommandIT {
         var second = run("./holdfast lock cron --min-hold 10m -- echo first && ./holdfast lock cron -- echo second");
 
         assertThat(second.exitCode()).isEqualTo(75);
-        assertThat(second.output()).startsWith("first\n").contains("minimum hold").doesNotContain("second\n");
+        assertThat(second.output())
+                .startsWith("first\n")
+                .contains("minimum hold")
+                .doesNotContain("second\n");
     }
 
     @Test
