@@ -1,6 +1,7 @@
 import { Claim, type Holder, LOCK, type Primitive } from "./claim.js";
 import type { Context } from "./context.js";
 import { BusyError, ConfigurationError, hasCode, isOutage, UnavailableError } from "./errors.js";
+import { LockOperation } from "./lock-batches.js";
 import { CLAIM_MILLIS } from "./session.js";
 import type { Request } from "./transport.js";
 import { type Duration, members, millis, segment } from "./values.js";
@@ -38,7 +39,10 @@ export async function acquire(
     while (!scope.signal.aborted) {
       try {
         const claim = new Claim(await context.session(scope.signal), primitive, name);
-        if (await new Attempt(claim, deadline, body, scope.signal).run()) return claim;
+        if (primitive === LOCK) await tryInBatch(claim, body, scope.signal);
+        if (!claim.token && claim.check()) await new Attempt(claim, deadline, body, scope.signal).run();
+        // An expired lease is reported to the caller, because another attempt might fare no better.
+        if (claim.token && (claim.check() || now() >= claim.leaseEnd)) return claim;
       } catch (error) {
         if (scope.signal.aborted) break;
         if (canOutwait(error, deadline)) {
@@ -60,6 +64,30 @@ export async function acquire(
 
 function canOutwait(error: unknown, deadline: number): boolean {
   return isOutage(error) && !(error instanceof ConfigurationError) && now() < deadline;
+}
+
+/** Takes a free lock in a request that concurrent callers share. If the caller gives up, it is undone in the background. */
+async function tryInBatch(claim: Claim, options: object, signal: AbortSignal): Promise<void> {
+  const { session, owner } = claim;
+  const operation = new LockOperation(claim.name, "acquire", { ...options, session: session.id, owner });
+  const start = now();
+  const send = async () => {
+    const { held } = await session.lockBatches.send(operation);
+    claim.token = held?.token ?? "";
+    return held;
+  };
+  const sending = send();
+  try {
+    const held = await abortable(sending, signal);
+    if (held?.leaseMillis) claim.leaseUntil(start + held.leaseMillis);
+  } catch (error) {
+    claim.forget();
+    sending
+      .catch(() => (operation.uncertain && session.isAlive() ? session.retry(send) : undefined))
+      .then((held) => held && claim.release())
+      .catch(ignore);
+    throw error;
+  }
 }
 
 /** One request and the wait for its ticket. If the caller gives up, it is undone in the background. */
@@ -84,8 +112,8 @@ class Attempt {
     };
   }
 
-  /** Returns false if the session or the grant was lost before the caller could get it. */
-  async run(): Promise<boolean> {
+  /** Returns when the claim has a token, or was lost. */
+  async run(): Promise<void> {
     const { claim } = this;
     try {
       await this.#send(this.#request);
@@ -100,8 +128,6 @@ class Attempt {
       if ((claim.ticket || this.#request.uncertain) && claim.session.isAlive()) this.#withdraw().catch(ignore);
       throw error;
     }
-    // An expired lease is reported to the caller, because another attempt might fare no better.
-    return claim.token !== "" && (claim.check() || now() >= claim.leaseEnd);
   }
 
   async #readTicket(): Promise<void> {

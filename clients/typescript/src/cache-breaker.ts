@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Config } from "./config.js";
 import { HoldfastError, hasCode, isOutage, UnavailableError } from "./errors.js";
+import { Increments } from "./increments.js";
 import { PendingDeletions } from "./pending-deletions.js";
 import type { Reply, Request, Transport } from "./transport.js";
 import { ignore, RETRY_MILLIS } from "./waiting.js";
@@ -8,6 +9,7 @@ import { ignore, RETRY_MILLIS } from "./waiting.js";
 /** With `cacheTimeout`, fails the requests to a cache at once from a timeout until a probe gets a response. */
 export class CacheBreaker {
   readonly deletions: PendingDeletions;
+  readonly increments = new Increments((request, signal) => this.send(request, signal));
   readonly #outages = new Map<string, unknown>();
 
   constructor(

@@ -218,9 +218,8 @@ export class Cache<T = unknown> extends Handle {
   async increment(key: string, by: number | bigint = 1, options: EntryOptions = {}): Promise<bigint> {
     const { ttl, tags, signal } = known(options, "ttl", "tags", "signal");
     const write = this.#write(key, ttl, tags);
-    const request: Request = { ...write, method: "POST", path: `${write.path}/increment`, body: { by: String(by) } };
-    const { content } = await this.#afterDeletion(key, signal, () => this.#breaker.send(request, signal));
-    return BigInt((content.json() as { value: string }).value);
+    const request: Request = { ...write, method: "POST", path: `${write.path}/increment` };
+    return this.#afterDeletion(key, signal, () => this.#breaker.increments.add(request, by, signal));
   }
 
   /** Restarts the lifetime of an entry, and keeps its value and tags. Returns false if it is missing or stale. */

@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { GrantLostError, isOutage } from "./errors.js";
+import { LockOperation } from "./lock-batches.js";
 import type { Session } from "./session.js";
 import type { Request } from "./transport.js";
 import { segment } from "./values.js";
@@ -107,8 +108,14 @@ export class Claim {
   }
 
   async release(): Promise<void> {
+    const { session, primitive } = this;
+    const request = this.request(primitive.release);
     try {
-      await this.session.deliver(this.request(this.primitive.release));
+      if (primitive === LOCK) {
+        const operation = new LockOperation(this.name, "release", request.body);
+        if ((await session.retry(() => session.lockBatches.send(operation))).released) return;
+      }
+      await session.deliver(request);
     } catch (error) {
       if (!isOutage(error)) throw error;
     } finally {

@@ -1,5 +1,6 @@
 import type { Config } from "./config.js";
 import { hasCode, isOutage, NotAllowedError } from "./errors.js";
+import { LockBatches } from "./lock-batches.js";
 import type { Request, Transport } from "./transport.js";
 import { renewal } from "./turns.js";
 import { ignore, now, pause, RETRY_MILLIS, Sequencer } from "./waiting.js";
@@ -44,6 +45,7 @@ interface SessionState extends Record<"holds" | "permits" | "leads", { owner?: s
 export class Session {
   readonly id: string;
   readonly claims = new Map<string, RegisteredClaim>();
+  readonly lockBatches = new LockBatches((request) => this.send(request));
   readonly #life = new AbortController();
   readonly ended: AbortSignal = this.#life.signal;
   readonly #transport: Transport;
@@ -91,10 +93,15 @@ export class Session {
   }
 
   /** Retries a request for as long as the session is alive. */
-  async deliver<T>(request: Request): Promise<T> {
+  deliver<T>(request: Request): Promise<T> {
+    return this.retry(() => this.send<T>(request));
+  }
+
+  /** Retries a call that sends a request, for as long as the session is alive. */
+  async retry<T>(call: () => Promise<T>): Promise<T> {
     for (;;) {
       try {
-        return await this.send<T>(request);
+        return await call();
       } catch (error) {
         if (!this.isAlive() || !(isOutage(error) || hasCode(error, "unauthenticated"))) throw error;
       }
