@@ -192,8 +192,9 @@ final class Deployment implements AutoCloseable, ScheduleAudit.Requests {
     /** Kills the node, and starts a namesake of another cluster at its peer address. */
     void reuseAddress(String node) {
         kill(node);
-        var stranger = ProcessCluster.withoutRelays(
-                external.configure(ClusterPlan.of("stranger", 0)).watchedBy(admin));
+        var stranger = ProcessCluster.withoutRelays(external.configure(ClusterPlan.of("stranger", 0))
+                .with("holdfast.security.authentication", "off")
+                .watchedBy(admin));
         strangers.put(node, stranger);
         stranger.prepareJoin(node);
         stranger.start(
