@@ -16,7 +16,7 @@ final class NodeOptions {
     private static final String JAVA_OPTIONS = """
             --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1000m -XX:+UseG1GC \
             -XX:MaxGCPauseMillis=30 -XX:G1PeriodicGCInterval=20000 -XX:TrimNativeHeapInterval=60000 \
-            -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxTenuringThreshold=1 -XX:MetaspaceSize=256m""";
+            -XX:MaxTenuringThreshold=1 -XX:MetaspaceSize=256m""";
 
     @Option(
             names = "--jar",
