@@ -1,4 +1,5 @@
 # The same rules as in docker/prometheus/rules.yml, where they are tested; a test keeps the two in sync.
+# One file cannot serve both: Kustomize requires the fields of a Kubernetes object, and Prometheus rejects them.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
