@@ -1,9 +1,7 @@
-# Backs up the cluster of docker-compose.yml daily to the volume "backups", and keeps the last seven backups:
+# Backs up the cluster of compose.yaml daily to the volume "backups", and keeps the last seven backups:
 #
-#   docker compose -f docker/docker-compose.yml -f docker/docker-compose.backup.yml -p holdfast up -d
-#   docker compose -f docker/docker-compose.yml -f docker/docker-compose.backup.yml -p holdfast cp backup:/backups .
-#
-# Add --env-file .env if you have that file.
+#   docker compose -f compose.yaml -f docker/docker-compose.backup.yml up -d
+#   docker compose -f compose.yaml -f docker/docker-compose.backup.yml cp backup:/backups .
 #
 # With docker-compose.secure.yml, HOLDFAST_BACKUP_KEY is a key with the role admin.
 
@@ -23,7 +21,7 @@ services:
     cap_drop: ["ALL"]
     security_opt: ["no-new-privileges:true"]
     volumes:
-      - ../k8s/components/backup/save:/save:ro
+      - ./k8s/components/backup/save:/save:ro
       - backups:/backups
 
 volumes:

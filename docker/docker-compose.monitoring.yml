@@ -1,9 +1,7 @@
-# Adds Prometheus and Grafana to docker-compose.yml, on loopback ports 9090 (alerts) and 3000 (dashboard). Viewing the
+# Adds Prometheus and Grafana to compose.yaml, on loopback ports 9090 (alerts) and 3000 (dashboard). Viewing the
 # dashboard needs no password; editing it needs the HOLDFAST_GRAFANA_PASSWORD of the first start.
 #
-#   docker compose -f docker/docker-compose.yml -f docker/docker-compose.monitoring.yml -p holdfast up -d
-#
-# Add --env-file .env if you have that file.
+#   docker compose -f compose.yaml -f docker/docker-compose.monitoring.yml up -d
 
 services:
   prometheus:
@@ -19,7 +17,7 @@ services:
     security_opt: ["no-new-privileges:true"]
     ports: ["127.0.0.1:${HOLDFAST_PROMETHEUS_PORT:-9090}:9090"]
     volumes:
-      - ./prometheus:/etc/prometheus:ro
+      - ./docker/prometheus:/etc/prometheus:ro
       - prometheus-data:/prometheus
 
   grafana:
@@ -48,8 +46,8 @@ services:
     security_opt: ["no-new-privileges:true"]
     ports: ["127.0.0.1:${HOLDFAST_GRAFANA_PORT:-3000}:3000"]
     volumes:
-      - ./grafana/provisioning:/etc/grafana/provisioning:ro
-      - ./grafana/dashboards:/etc/holdfast/dashboards:ro
+      - ./docker/grafana/provisioning:/etc/grafana/provisioning:ro
+      - ./docker/grafana/dashboards:/etc/holdfast/dashboards:ro
       - grafana-data:/var/lib/grafana
 
 volumes:

@@ -1,10 +1,8 @@
-# Adds a Redis to docker-compose.yml. Only the nodes can reach it, and they report it in /actuator/health. It mirrors queues
+# Adds a Redis to compose.yaml. Only the nodes can reach it, and they report it in /actuator/health. It mirrors queues
 # (docs/reference/queue-mirror.md) and can back caches (docs/reference/cache.md). It is optional: neither the guarantees nor a
 # node's readiness depend on it.
 #
-#   docker compose -f docker/docker-compose.yml -f docker/docker-compose.redis.yml -p holdfast up -d
-#
-# Add --env-file .env if you have that file.
+#   docker compose -f compose.yaml -f docker/docker-compose.redis.yml up -d
 
 x-uses-redis: &uses-redis
   SPRING_DATA_REDIS_HOST: redis

@@ -1,9 +1,7 @@
-# Adds any number of nodes to docker-compose.yml; they join automatically:
+# Adds any number of nodes to compose.yaml; they join automatically:
 #
-#   docker compose -f docker/docker-compose.yml -f docker/docker-compose.scaled.yml -p holdfast up -d --scale node=2
+#   docker compose -f compose.yaml -f docker/docker-compose.scaled.yml up -d --scale node=2
 #   curl -s http://127.0.0.1:8081/api/v1/cluster
-#
-# Add --env-file .env if you have that file.
 #
 # A node is named after its container's short id, as shown by "docker ps", and keeps that name across restarts. A container
 # that is recreated, after a change of image or settings, joins as a new node. Remove a node from the cluster before you

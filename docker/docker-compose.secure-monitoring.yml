@@ -3,10 +3,8 @@
 #   HOLDFAST_URL=http://127.0.0.1:8081 HOLDFAST_KEY=$(cat docker/secrets/admin-key) \
 #     ./holdfast keys create prometheus metrics >docker/secrets/prometheus-key
 #   chmod 644 docker/secrets/prometheus-key
-#   docker compose -f docker/docker-compose.yml -f docker/docker-compose.secure.yml \
-#     -f docker/docker-compose.monitoring.yml -f docker/docker-compose.secure-monitoring.yml -p holdfast up -d
-#
-# Add --env-file .env if you have that file.
+#   docker compose -f compose.yaml -f docker/docker-compose.secure.yml \
+#     -f docker/docker-compose.monitoring.yml -f docker/docker-compose.secure-monitoring.yml up -d
 
 services:
   prometheus:
@@ -17,4 +15,4 @@ services:
     secrets: [prometheus-key]
 
 secrets:
-  prometheus-key: {file: secrets/prometheus-key}
+  prometheus-key: {file: docker/secrets/prometheus-key}

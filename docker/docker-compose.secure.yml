@@ -1,4 +1,4 @@
-# Adds API keys and mutual TLS between the nodes to docker-compose.yml. The secrets are files in docker/secrets, which is
+# Adds API keys and mutual TLS between the nodes to compose.yaml. The secrets are files in docker/secrets, which is
 # not under version control:
 #
 #   mkdir -p docker/secrets && chmod 700 docker/secrets
@@ -7,10 +7,8 @@
 #   ./holdfast keys mint >docker/secrets/admin-key
 #   chmod 644 docker/secrets/*
 #   chmod 600 docker/secrets/ca-key.pem
-#   docker compose -f docker/docker-compose.yml -f docker/docker-compose.secure.yml -p holdfast up -d
+#   docker compose -f compose.yaml -f docker/docker-compose.secure.yml up -d
 #   HOLDFAST_URL=http://127.0.0.1:8081 HOLDFAST_KEY=$(cat docker/secrets/admin-key) ./holdfast keys list
-#
-# Add --env-file .env if you have that file.
 #
 # Clients use plain HTTP, but only from this machine, because the ports are published on loopback. Compose preserves file
 # permissions, so the nodes' user must be able to read the files; the directory's mode keeps other users out. ca-key.pem,
@@ -54,12 +52,12 @@ services:
       - {source: n3-key.pem, target: node-key.pem}
 
 secrets:
-  cluster-secret: {file: secrets/cluster-secret}
-  admin-key: {file: secrets/admin-key}
-  ca.pem: {file: secrets/ca.pem}
-  n1.pem: {file: secrets/n1.pem}
-  n1-key.pem: {file: secrets/n1-key.pem}
-  n2.pem: {file: secrets/n2.pem}
-  n2-key.pem: {file: secrets/n2-key.pem}
-  n3.pem: {file: secrets/n3.pem}
-  n3-key.pem: {file: secrets/n3-key.pem}
+  cluster-secret: {file: docker/secrets/cluster-secret}
+  admin-key: {file: docker/secrets/admin-key}
+  ca.pem: {file: docker/secrets/ca.pem}
+  n1.pem: {file: docker/secrets/n1.pem}
+  n1-key.pem: {file: docker/secrets/n1-key.pem}
+  n2.pem: {file: docker/secrets/n2.pem}
+  n2-key.pem: {file: docker/secrets/n2-key.pem}
+  n3.pem: {file: docker/secrets/n3.pem}
+  n3-key.pem: {file: docker/secrets/n3-key.pem}

@@ -1,4 +1,4 @@
-# Scrapes the three nodes of docker-compose.yml. The dashboard and the rules identify a node by the label "node" and its
+# Scrapes the three nodes of compose.yaml. The dashboard and the rules identify a node by the label "node" and its
 # cluster by "holdfast_cluster": set both with any kind of service discovery.
 
 global:

@@ -13,17 +13,17 @@ x-environment: &environment
 
 services:
   n1:
-    extends: {file: ../../docker/docker-compose.yml, service: n1}
+    extends: {file: ../../compose.yaml, service: n1}
     environment: *environment
     networks: [default, redis]
     depends_on: [redis]
   n2:
-    extends: {file: ../../docker/docker-compose.yml, service: n2}
+    extends: {file: ../../compose.yaml, service: n2}
     environment: *environment
     networks: [default, redis]
     depends_on: [redis]
   n3:
-    extends: {file: ../../docker/docker-compose.yml, service: n3}
+    extends: {file: ../../compose.yaml, service: n3}
     environment: *environment
     networks: [default, redis]
     depends_on: [redis]

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that the Dockerfile, the Compose files and the sample settings are consistent. Needs no container engine. */
 class ContainerFilesTest {
 
-    private static final Path COMPOSE = Path.of("docker", "docker-compose.yml");
+    private static final Path COMPOSE = Path.of("compose.yaml");
     private static final Path MONITORING = Path.of("docker", "docker-compose.monitoring.yml");
     private static final Path REDIS = Path.of("docker", "docker-compose.redis.yml");
     private static final Path SCALED = Path.of("docker", "docker-compose.scaled.yml");
@@ -84,18 +83,6 @@ class ContainerFilesTest {
         assertThat(read(SCALED).at("services").asMap()).containsOnlyKeys("n1", "n2", "n3", "node");
     }
 
-    @Test
-    void topLevelFileHasTheSameNodesAndVolumes() throws IOException {
-        var top = read(Path.of("compose.yaml"));
-
-        assertThat(top.asMap()).containsOnlyKeys("services", "volumes");
-        assertThat(top.at("volumes").asMap()).isEqualTo(compose().at("volumes").asMap());
-        assertThat(top.at("services").asMap())
-                .containsOnlyKeys(NODES)
-                .allSatisfy((node, service) -> assertThat(service)
-                        .isEqualTo(Map.of("extends", Map.of("file", "docker/docker-compose.yml", "service", node))));
-    }
-
     /** The builds depend on the version of Compose, so {@code .ci/check-image} counts them. */
     @Test
     void onlyOneNodePullsTheImage() throws IOException {
@@ -115,10 +102,7 @@ class ContainerFilesTest {
                         .allMatch(port -> port.text().startsWith("127.0.0.1:"));
                 for (var volume : new Yaml(service).at("volumes").items()) {
                     var source = volume.text().substring(0, volume.text().indexOf(':'));
-                    assertThat(
-                                    source.startsWith(".")
-                                            ? Files.exists(file.resolveSibling(source))
-                                            : volumes.containsKey(source))
+                    assertThat(source.startsWith(".") ? Files.exists(Path.of(source)) : volumes.containsKey(source))
                             .as(volume.text())
                             .isTrue();
                 }

@@ -68,7 +68,7 @@ class MonitoringFilesTest {
     @Test
     void theNodesOfTheComposeFileAreScraped() throws IOException {
         var job = yaml(PROMETHEUS).at("scrape_configs[0]");
-        var compose = yaml(Path.of("docker", "docker-compose.yml"));
+        var compose = yaml(Path.of("compose.yaml"));
         var nodes = compose.at("services").asMap().keySet().stream()
                 .map(node -> node + ":8080")
                 .toList();
@@ -114,12 +114,12 @@ class MonitoringFilesTest {
         var mounts = services.at("grafana.volumes").items().stream()
                 .map(mount -> mount.text().split(":"))
                 .collect(Collectors.toMap(mount -> mount[0], mount -> mount[1]));
-        var dashboards = mounts.get("./grafana/dashboards");
+        var dashboards = mounts.get("./docker/grafana/dashboards");
         var source = yaml(GRAFANA.resolve("datasources/prometheus.yml")).at("datasources[0]");
         var provider = yaml(GRAFANA.resolve("dashboards/holdfast.yml")).at("providers[0]");
         var home = services.at("grafana.environment.GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH");
 
-        assertThat(mounts).containsEntry("./grafana/provisioning", "/etc/grafana/provisioning");
+        assertThat(mounts).containsEntry("./docker/grafana/provisioning", "/etc/grafana/provisioning");
         assertThat(provider.at("options.path").text()).isEqualTo(dashboards);
         assertThat(home.text()).isEqualTo(dashboards + '/' + Dashboard.FILE.getFileName());
         assertThat(source.at("url").text()).isEqualTo("http://prometheus:9090");

@@ -49,13 +49,11 @@ class SecretsTest {
         assertThat(permissions(folder)).isEqualTo("rwx------");
         assertThat(wanted)
                 .hasSizeGreaterThan(5)
-                .allSatisfy(
-                        file -> assertThat(permissions(home.resolve("docker").resolve(file)))
-                                .isEqualTo("rw-r--r--"));
+                .allSatisfy(file -> assertThat(permissions(home.resolve(file))).isEqualTo("rw-r--r--"));
         assertThat(permissions(folder.resolve("ca-key.pem")))
                 .as("the CA key can sign node certificates")
                 .isEqualTo("rw-------");
-        assertThat(wanted).doesNotContain("secrets/ca-key.pem");
+        assertThat(wanted).doesNotContain("docker/secrets/ca-key.pem");
     }
 
     @Test
