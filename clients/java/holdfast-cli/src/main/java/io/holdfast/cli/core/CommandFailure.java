@@ -18,6 +18,7 @@ public final class CommandFailure extends RuntimeException {
     /** The number of the signal is added to this. */
     public static final int SIGNALLED = 128;
 
+    private static final int SIGPIPE = 13;
     private static final long serialVersionUID = 1;
 
     private final int exitCode;
@@ -34,6 +35,11 @@ public final class CommandFailure extends RuntimeException {
 
     public static CommandFailure misused(String message) {
         return new CommandFailure(MISUSED, message);
+    }
+
+    /** A reader such as {@code head} may exit early, which is no error to report. */
+    public static CommandFailure brokenPipe() {
+        return new CommandFailure(SIGNALLED + SIGPIPE, "");
     }
 
     /** Describes an I/O error. The messages of some name only the file. */

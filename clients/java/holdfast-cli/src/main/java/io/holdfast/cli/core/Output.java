@@ -10,8 +10,6 @@ import java.io.PrintStream;
 /** Standard output, which is buffered, and standard error. Text is UTF-8, and lines end with a line feed. */
 public final class Output {
 
-    private static final int SIGPIPE = 13;
-
     private final OutputStream out;
     private final PrintStream err;
     private final boolean isTerminal;
@@ -65,10 +63,9 @@ public final class Output {
         }
     }
 
-    /** A reader such as {@code head} may exit early, which is no error to report. */
     private static CommandFailure failure(IOException error) {
         return "Broken pipe".equals(error.getMessage())
-                ? new CommandFailure(CommandFailure.SIGNALLED + SIGPIPE, "")
+                ? CommandFailure.brokenPipe()
                 : CommandFailure.failed("cannot write the output: " + error.getMessage());
     }
 

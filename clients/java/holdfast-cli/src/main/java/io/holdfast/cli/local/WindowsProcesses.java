@@ -1,5 +1,6 @@
 package io.holdfast.cli.local;
 
+import io.holdfast.cli.process.ConsoleInterrupt;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;

@@ -18,7 +18,6 @@ public final class OutputPipe {
     private static final int FILE_TYPE = 0xf000;
     private static final int FIFO = 0x1000;
     private static final int PAUSE_MILLIS_MAX = 100;
-    private static final int SIGPIPE = 13;
 
     private final boolean isPipe;
     private final FileInputStream buffer = new FileInputStream(FileDescriptor.out);
@@ -37,7 +36,7 @@ public final class OutputPipe {
     public void awaitRead() throws IOException, InterruptedException {
         for (int millis = 1; isPipe; millis = Math.min(2 * millis, PAUSE_MILLIS_MAX)) {
             if (isClosed()) {
-                throw new CommandFailure(CommandFailure.SIGNALLED + SIGPIPE, "");
+                throw CommandFailure.brokenPipe();
             }
             if (unreadBytes() == 0) {
                 return;

@@ -1,2 +1,2 @@
-/** Other processes: a user's command, which must not outlive this program, and the reader of the output. */
+/** Other processes: a user's command, which must not outlive this program, the reader of the output, and signals. */
 package io.holdfast.cli.process;
