@@ -202,7 +202,8 @@ function operations(c: Call, signal: AbortSignal): Record<string, () => unknown>
       done: await client.cache(name).set(key, body(c), { ttl: millis(c.ttl), tags, ifVersion, ifAbsent: c.ifAbsent }),
     }),
     delete: async () => ({ done: await client.cache(name).delete(key, { ifVersion }) }),
-    increment: async () => ({ value: await client.cache(name).increment(key, BigInt(c.by)) }),
+    // With a signal, each increment of a burst is a request, which the scenarios about connections need.
+    increment: async () => ({ value: await client.cache(name).increment(key, BigInt(c.by), { signal }) }),
     touch: async () => ({ done: await client.cache(name).touch(key, { ttl: millis(c.ttl) }) }),
     purge: () => client.cache(name).purge(...(tags ?? [])),
     remove: async () => ({ existed: await client.cache(name).remove(key) }),

@@ -71,21 +71,20 @@ async function tryInBatch(claim: Claim, options: object, signal: AbortSignal): P
   const { session, owner } = claim;
   const operation = new LockOperation(claim.name, "acquire", { ...options, session: session.id, owner });
   const start = now();
-  const send = async () => {
-    const { held } = await session.lockBatches.send(operation);
+  const send = async (signal?: AbortSignal) => {
+    const { held } = (await session.lockBatches.send(operation, signal)) ?? {};
     claim.token = held?.token ?? "";
     return held;
   };
-  const sending = send();
+  const withdraw = async () => {
+    if (await session.retry(send)) await claim.release();
+  };
   try {
-    const held = await abortable(sending, signal);
+    const held = await send(signal);
     if (held?.leaseMillis) claim.leaseUntil(start + held.leaseMillis);
   } catch (error) {
     claim.forget();
-    sending
-      .catch(() => (operation.uncertain && session.isAlive() ? session.retry(send) : undefined))
-      .then((held) => held && claim.release())
-      .catch(ignore);
+    if (operation.uncertain && session.isAlive()) withdraw().catch(ignore);
     throw error;
   }
 }

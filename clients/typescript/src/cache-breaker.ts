@@ -9,7 +9,7 @@ import { ignore, RETRY_MILLIS } from "./waiting.js";
 /** With `cacheTimeout`, fails the requests to a cache at once from a timeout until a probe gets a response. */
 export class CacheBreaker {
   readonly deletions: PendingDeletions;
-  readonly increments = new Increments((request, signal) => this.send(request, signal));
+  readonly increments: Increments;
   readonly #outages = new Map<string, unknown>();
 
   constructor(
@@ -17,6 +17,7 @@ export class CacheBreaker {
     private readonly config: Config,
   ) {
     this.deletions = new PendingDeletions((request) => this.send(request), config.warn);
+    this.increments = new Increments(config.sharesRequests, (request, signal) => this.send(request, signal));
   }
 
   async send(request: Request, signal?: AbortSignal): Promise<Reply> {

@@ -84,7 +84,9 @@ export class CacheLoad {
       return undefined;
     }
     do {
-      const reply = conclusive(await context.firstReads.read(path, (shared) => this.#read(FIRST_READ, shared), signal));
+      const read = (ended: AbortSignal | undefined) => this.#read(FIRST_READ, ended);
+      const reading = context.config.sharesRequests ? context.firstReads.read(path, read, signal) : read(signal);
+      const reply = conclusive(await reading);
       if (reply || this.#waiter.shared) return reply;
       // An outer loader may be waiting for this call, or may only have started it in the background.
       if (enclosingLoads.getStore()?.some((load) => this.#holdsLease(load))) {

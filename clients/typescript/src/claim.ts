@@ -113,7 +113,7 @@ export class Claim {
     try {
       if (primitive === LOCK) {
         const operation = new LockOperation(this.name, "release", request.body);
-        if ((await session.retry(() => session.lockBatches.send(operation))).released) return;
+        if ((await session.retry(() => session.lockBatches.send(operation)))?.released) return;
       }
       await session.deliver(request);
     } catch (error) {

@@ -72,6 +72,8 @@ export function configure(options: ClientOptions) {
   return {
     urls: (typeof url === "string" ? url.split(",") : url).map(address),
     key: keyFile === undefined ? keySource(key) : keyFileSource(keyFile),
+    /** A function may return another key for each caller, which a shared request would not present. */
+    sharesRequests: typeof key !== "function",
     session: { name: sessionName, ttl, lockDelay: millis("lockDelay", lockDelay) },
     timeout,
     cacheTimeout,

@@ -73,7 +73,7 @@ export class Context {
       lane: "unlimited",
     });
     this.granting.signal.throwIfAborted();
-    this.#session = new Session(this.transport, opened, sent, this.config.warn);
+    this.#session = new Session(this.transport, opened, sent, this.config);
     abandonedSessions.unregister(this);
     abandonedSessions.register(this, [this.#session, this.config], this);
   }

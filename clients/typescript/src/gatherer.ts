@@ -1,17 +1,19 @@
-// The fake timers of test frameworks replace the global timers.
-import { setImmediate } from "node:timers/promises";
+import * as timers from "node:timers/promises";
+
+// Fake timers replace the global function, and those of `node:test` also this one, while a test runs.
+const nextTurn = timers.setImmediate;
 
 /** Lets the calls of one turn of the event loop share a request. No call waits for an earlier request. */
 export class Gatherer<I, R> {
-  readonly #open = new Map<string, { items: I[]; results: Promise<R[]> }>();
+  readonly #open = new Map<string, { items: I[]; results: Promise<(R | undefined)[]> }>();
 
   /**
    * @param limit the number of items that fit into a request
-   * @param send returns a result for each item, or none if the callers should send their own requests
+   * @param send returns the results in the order of the items. A caller without a result sends its own request
    */
   constructor(
     private readonly limit: number,
-    private readonly send: (items: I[]) => Promise<R[]>,
+    private readonly send: (items: I[]) => Promise<(R | undefined)[]>,
   ) {}
 
   /** Sends the item with the others of its group, and returns its result, if there is one. */
@@ -19,9 +21,9 @@ export class Gatherer<I, R> {
     let batch = this.#open.get(group);
     if (!batch || batch.items.length === this.limit) {
       const items: I[] = [];
-      const results = setImmediate().then(() => {
+      const results = nextTurn().then(() => {
         this.#open.delete(group);
-        return this.send(items);
+        return items.length > 1 ? this.send(items) : [];
       });
       batch = { items, results };
       this.#open.set(group, batch);

@@ -45,7 +45,7 @@ interface SessionState extends Record<"holds" | "permits" | "leads", { owner?: s
 export class Session {
   readonly id: string;
   readonly claims = new Map<string, RegisteredClaim>();
-  readonly lockBatches = new LockBatches((request) => this.send(request));
+  readonly lockBatches: LockBatches;
   readonly #life = new AbortController();
   readonly ended: AbortSignal = this.#life.signal;
   readonly #transport: Transport;
@@ -54,8 +54,9 @@ export class Session {
   #readCount = 0;
   #confirmed: number;
 
-  constructor(transport: Transport, opened: OpenedSession, sent: number, warn: Config["warn"]) {
+  constructor(transport: Transport, opened: OpenedSession, sent: number, { sharesRequests, warn }: Config) {
     this.id = opened.session;
+    this.lockBatches = new LockBatches(sharesRequests, (request, signal) => this.send(request, signal));
     this.#transport = transport;
     this.#ttl = opened.ttlMillis;
     this.#confirmed = sent;

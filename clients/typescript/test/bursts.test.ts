@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { AsyncLocalStorage } from "node:async_hooks";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { UnavailableError } from "holdfast-client";
@@ -57,4 +58,22 @@ test("a burst to many keys of a cache does not delay a queue", async () => {
   const reads = Array.from({ length: 20 }, (_, key) => node.client.cache("c").get(`${key}`));
   await Promise.all([...reads, node.client.queue("q").send(1)]);
   assert.equal(node.requests[2]?.line, "POST queues/q/messages");
+});
+
+test("with a function for the key, each caller's request presents that caller's key", async () => {
+  const keys = new AsyncLocalStorage<string>({ defaultValue: "background" });
+  await using node = await StubNode.start({ key: () => keys.getStore() ?? "" });
+  node.respond = ({ line }) => (line.endsWith("/increment") ? { value: "1" } : undefined);
+  const cache = node.client.cache("c");
+  const calls = (name: string) => [node.client.lock(name), cache.increment("n"), cache.getOrLoad("k", () => 1)];
+  await Promise.all(["a", "b"].flatMap((key) => keys.run(key, () => calls(key))));
+  for (const line of [/acquire/, /increment/, /entries\/k/]) {
+    assert.deepEqual(
+      node
+        .seen(line)
+        .map(({ headers }) => headers.authorization)
+        .sort(),
+      ["Bearer a", "Bearer b"],
+    );
+  }
 });

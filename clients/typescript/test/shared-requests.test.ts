@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
+import { createRequire } from "node:module";
 import { after, before, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BusyError, type ClientOptions, Holdfast, HoldfastError, OutcomeUnknownError } from "holdfast-client";
@@ -99,7 +100,7 @@ test("concurrent callers of one lock hold it one after another", async () => {
     inside--;
   };
   await Promise.all(caller.names(10).map(() => caller.client.withLock(caller.prefix, {}, work)));
-  assert.equal(await caller.heldLocks(), 0);
+  assert.deepEqual([await caller.heldLocks(), caller.count("batch")], [0, 0]);
 });
 
 test("a busy lock or an invalid option fails only its caller", async () => {
@@ -144,7 +145,13 @@ test("after a lost response and a rate limit, each lock is acquired and released
 test("a caller that gives up returns its lock, and the others keep theirs", { timeout: 600_000 }, async () => {
   await using caller = new Caller();
   const controller = new AbortController();
-  caller.intercept = (send) => send().finally(() => controller.abort());
+  const pass = caller.intercept;
+  caller.intercept = async (send) => {
+    await send();
+    caller.intercept = pass;
+    controller.abort();
+    throw controller.signal.reason;
+  };
   const [aborted, kept] = await outcomes([
     caller.client.lock(`${caller.prefix}-aborted`, { signal: controller.signal }),
     caller.client.lock(`${caller.prefix}-kept`),
@@ -153,6 +160,25 @@ test("a caller that gives up returns its lock, and the others keep theirs", { ti
   await caller.awaitHeldLocks(1);
   await kept.release();
   assert.equal(await caller.heldLocks(), 0);
+});
+
+test("no retry acquires a lock for a caller that has given up", async () => {
+  await using caller = new Caller();
+  const controller = new AbortController();
+  const pass = caller.intercept;
+  caller.intercept = async () => {
+    caller.intercept = pass;
+    controller.abort();
+    const headers = { "Holdfast-Node": "n1", "Content-Type": "application/problem+json" };
+    return Response.json({ code: "no-leader" }, { status: 503, headers });
+  };
+  const name = `${caller.prefix}-aborted`;
+  const [aborted, kept] = await outcomes([
+    caller.client.lock(name, { minHold: "1h", signal: controller.signal }),
+    caller.client.lock(`${caller.prefix}-kept`),
+  ]);
+  assert.deepEqual([aborted.name, kept.held], ["AbortError", true]);
+  await caller.client.lock(name, { wait: 0 });
 });
 
 test("locks with an unknown outcome are returned after the outage", { timeout: 600_000 }, async () => {
@@ -202,4 +228,14 @@ test("only the increments that overflow or are invalid fail", async () => {
   const values = results.filter((result) => !(result instanceof HoldfastError));
   assert.deepEqual(new Set(values), new Set([2n, LONG_MAX - 1n, LONG_MAX]));
   assert.equal(values.length, 3);
+});
+
+test("the fake timers of node:test stop no call, even in the CommonJS build", { timeout: 600_000 }, async (t) => {
+  const { Holdfast: Required } = createRequire(import.meta.url)("holdfast-client");
+  await using client: Holdfast = new Required({ url: node.url, key: "", requestTimeout: "2m" });
+  const cache = client.cache(randomUUID());
+  await cache.create();
+  t.mock.timers.enable();
+  assert.equal(await client.withLock(cache.name, {}, () => cache.increment("a")), 1n);
+  t.mock.timers.reset();
 });

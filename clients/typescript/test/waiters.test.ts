@@ -12,9 +12,6 @@ async function startWaiters(state: (owners: string[]) => unknown, ticket: unknow
   const node = await StubNode.start();
   const owners: string[] = [];
   node.respond = ({ line, body }) => {
-    if (line === "POST locks/batch") {
-      return { results: JSON.parse(body).operations.map(() => ({ problem: { code: "lock-held" } })) };
-    }
     if (line.includes("/acquire")) {
       const { owner } = JSON.parse(body);
       owners.push(owner);
