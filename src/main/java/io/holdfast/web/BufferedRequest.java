@@ -25,6 +25,9 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
 
     private static final int FINGERPRINT_BYTES = 8;
 
+    /** A hash, and those of its inputs that can change during a request. */
+    private record Fingerprint(String more, boolean canonical, long hash) {}
+
     private final byte[] body;
     private final @Nullable Guard guard;
     private final boolean anywhere;
@@ -32,7 +35,7 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
     private IdempotencyKey key;
     private @Nullable Supplier<byte[]> canonicalBody;
     private int level = FeatureBound.RELEASED;
-    private byte @Nullable [] canonicalBytes;
+    private @Nullable Fingerprint latest;
 
     public BufferedRequest(HttpServletRequest request, byte[] body, IdempotencyKey key, @Nullable Guard guard) {
         this(request, body, key, guard, false);
@@ -109,12 +112,18 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
     }
 
     /**
-     * A hash of the whole request: method, path, query, condition and body.
+     * A hash of the whole request: method, path, query, condition and body. The parts of a request that are submitted in
+     * parallel share one computation.
      *
      * @param more other parts of the request that matter, such as headers
      */
-    public long fingerprint(String more) {
-        return fingerprint(more, hasTwoForms() ? canonical() : body);
+    public synchronized long fingerprint(String more) {
+        boolean canonical = hasTwoForms();
+        if (latest == null || latest.canonical() != canonical || !latest.more().equals(more)) {
+            var content = canonical ? Objects.requireNonNull(canonicalBody).get() : body;
+            latest = new Fingerprint(more, canonical, fingerprint(more, content));
+        }
+        return latest.hash();
     }
 
     /**
@@ -128,13 +137,6 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
     /** The fingerprint over the raw bytes of the body, which data of feature level 1 has. */
     public long alternativeFingerprint(String more) {
         return fingerprint(more, body);
-    }
-
-    private byte[] canonical() {
-        if (canonicalBytes == null) {
-            canonicalBytes = Objects.requireNonNull(canonicalBody).get();
-        }
-        return canonicalBytes;
     }
 
     /** A hash of the request with the given content in place of its body. */

@@ -3,10 +3,13 @@ package io.holdfast.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.core.IdempotencyKey;
 import io.holdfast.web.routing.BufferedRequestReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockHttpServletRequest;
 
@@ -39,6 +42,34 @@ class BufferedRequestTest {
     }
 
     @Test
+    void parallelPartsShareOneCanonicalForm() {
+        var request = withKey("{ }");
+        var computations = new AtomicInteger();
+        request.fingerprintBy(() -> {
+            computations.incrementAndGet();
+            return "{}".getBytes(StandardCharsets.UTF_8);
+        });
+
+        try (var calls = new ParallelCalls()) {
+            assertThat(calls.all(Collections.nCopies(8, ""), request::fingerprint))
+                    .containsOnly(withKey("{}").fingerprint(""));
+        }
+        assertThat(computations).hasValue(1);
+    }
+
+    @Test
+    void theFingerprintFollowsLaterOptionsAndTheCanonicalForm() {
+        var request = withKey("{ }");
+        long raw = request.fingerprint("");
+
+        request.fingerprintBy(() -> "{}".getBytes(StandardCharsets.UTF_8));
+
+        assertThat(request.fingerprint("")).isEqualTo(withKey("{}").fingerprint(""));
+        assertThat(request.fingerprint("option")).isEqualTo(withKey("{}").fingerprint("option"));
+        assertThat(request.alternativeFingerprint("")).isEqualTo(raw);
+    }
+
+    @Test
     void theBodyCanBeReadAgain() throws IOException {
         var bufferedRequest = bufferedRequest("POST", "/api/v1/sessions", null, "{\"name\":\"ä\"}");
 
@@ -65,6 +96,11 @@ class BufferedRequestTest {
                 bufferedRequest("POST", "/api/v1/sessions", null, "{}").key().key();
 
         assertThat(first).hasSize(23).startsWith("~").isNotEqualTo(second);
+    }
+
+    private static BufferedRequest withKey(String body) {
+        var request = new MockHttpServletRequest("POST", "/api/v1/sessions");
+        return new BufferedRequest(request, body.getBytes(StandardCharsets.UTF_8), new IdempotencyKey("", "key"), null);
     }
 
     private BufferedRequest bufferedRequest(String method, String path, String query, String body) throws IOException {
