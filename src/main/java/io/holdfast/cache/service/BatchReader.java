@@ -81,6 +81,11 @@ public final class BatchReader {
         return results.toList();
     }
 
+    /** The memory that {@link #read} has reserved for the response with these results. */
+    public static long responseBytes(List<ItemRead> reads) {
+        return reads.stream().mapToLong(BatchResults::responseBytes).sum();
+    }
+
     /** Reads local copies on this thread, and the other entries in parallel. */
     private void readAll(List<CacheKey> keys, int from, int to, BatchResults results, RequestMemory memory) {
         var misses = new ArrayList<Integer>();

@@ -75,8 +75,17 @@ final class BatchResults {
 
     private static long heapBytes(ItemRead.Found found) {
         return ValueCompression.heapBytes(Objects.requireNonNull(found.entry().content()), found.value())
-                + (long) ENCODED_BYTES * found.value().remaining()
+                + encodedBytes(found);
+    }
+
+    private static long encodedBytes(ItemRead.Found found) {
+        return (long) ENCODED_BYTES * found.value().remaining()
                 + (long) TAG_BYTES * found.entry().tags().size();
+    }
+
+    /** The memory that is reserved for the result, apart from its stored value. */
+    static long responseBytes(ItemRead read) {
+        return ITEM_BYTES + (read instanceof ItemRead.Found found ? encodedBytes(found) : 0);
     }
 
     synchronized long bytes() {

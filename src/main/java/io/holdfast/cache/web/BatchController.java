@@ -5,6 +5,7 @@ import io.holdfast.cache.web.CacheResponses.ItemsView;
 import io.holdfast.web.Api;
 import io.holdfast.web.json.JsonInput;
 import io.holdfast.web.json.OpaqueJson;
+import io.holdfast.web.openapi.ResponseSchema;
 import io.holdfast.web.routing.DataGroupMutation;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -12,6 +13,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -124,8 +126,9 @@ class BatchController {
             Each read is linearizable, but the batch is not a consistent snapshot. When the values exceed 4 MiB in \
             total, the rest are omitted with status 413: read those entries individually. With `client` and `lease`, \
             the client may keep a copy of each item that has `copyMillis`.""")
-    ItemsView get(@PathVariable String cache, @RequestBody GetRequest body) {
-        return new ItemsView(replies.get(cacheRouter.cache(cache), body));
+    @ResponseSchema(ItemsView.class)
+    ResponseEntity<?> get(@PathVariable String cache, @RequestBody GetRequest body) {
+        return ResponseEntity.ok(replies.get(cacheRouter.cache(cache), body));
     }
 
     @PostMapping("/batch-put")

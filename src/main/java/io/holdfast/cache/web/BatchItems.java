@@ -55,17 +55,20 @@ record BatchItems<T>(List<T> valid, List<@Nullable ItemView> refused) {
     }
 
     /**
-     * Combines the results of all items, in the order of the request.
+     * Processes the valid items, and returns the results of all items in the order of the request.
      *
      * @param atomic whether nothing is done if any item is refused
      * @param carryOut processes the valid items and returns their results, in their order
      */
     List<ItemView> answer(boolean atomic, Function<T, String> key, Function<List<T>, List<ItemView>> carryOut) {
         boolean isRefused = valid.isEmpty() || (atomic && valid.size() < refused.size());
-        var answers = (isRefused
-                        ? valid.stream().map(item -> notDone(key.apply(item))).toList()
-                        : carryOut.apply(valid))
-                .iterator();
+        return merge(
+                isRefused ? valid.stream().map(item -> notDone(key.apply(item))).toList() : carryOut.apply(valid));
+    }
+
+    /** Combines the results of the valid items with the refusals of the others, in the order of the request. */
+    List<ItemView> merge(List<ItemView> results) {
+        var answers = results.iterator();
         return refused.stream()
                 .map(item -> item == null ? answers.next() : item)
                 .toList();

@@ -3,7 +3,6 @@ package io.holdfast.cache.web;
 import io.holdfast.cache.CacheCommand.Item;
 import io.holdfast.cache.CacheCommand.NewEntry;
 import io.holdfast.cache.CacheCommand.Removal;
-import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheLimits;
 import io.holdfast.cache.catalog.CacheDefinition;
 import io.holdfast.cache.service.BatchOperations;
@@ -17,9 +16,11 @@ import io.holdfast.cache.web.BatchController.DeleteItem;
 import io.holdfast.cache.web.BatchController.GetRequest;
 import io.holdfast.cache.web.BatchController.PutItem;
 import io.holdfast.cache.web.CacheResponses.ItemView;
+import io.holdfast.cache.web.CacheResponses.ItemsView;
 import io.holdfast.web.Precondition;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.json.ResponseContent;
 import io.holdfast.web.routing.DataGroupMutation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -38,17 +39,19 @@ final class BatchReplies {
     private final CacheRouter cacheRouter;
     private final BatchReader reader;
     private final BatchOperations operations;
+    private final JsonMapper mapper;
     private final JsonValues values;
 
     BatchReplies(CacheRouter cacheRouter, BatchReader reader, BatchOperations operations, JsonMapper mapper) {
         this.cacheRouter = cacheRouter;
         this.reader = reader;
         this.operations = operations;
+        this.mapper = mapper;
         this.values = new JsonValues(mapper);
     }
 
     /** Reads entries. Each counts as a separate read in the metrics. */
-    List<ItemView> get(CacheDefinition cache, GetRequest request) {
+    ResponseContent get(CacheDefinition cache, GetRequest request) {
         var all = BatchItems.of(checked("keys", request.keys()), key -> key, key -> CacheRouter.key(cache, key));
         boolean isBase64 = Boolean.TRUE.equals(request.base64());
         var holder = request.client() == null && request.lease() == null
@@ -56,12 +59,10 @@ final class BatchReplies {
                 : ClientLeaseOperations.holder(
                         RequestInput.required("client", request.client()),
                         RequestInput.required("lease", request.lease()));
-        return all.answer(
-                false,
-                CacheKey::key,
-                names -> reader.read(cache, names, holder).stream()
-                        .map(read -> view(read, isBase64))
-                        .toList());
+        List<ItemRead> reads = all.valid().isEmpty() ? List.of() : reader.read(cache, all.valid(), holder);
+        long reservedBytes = BatchReader.responseBytes(reads);
+        var items = all.merge(reads.stream().map(read -> view(read, isBase64)).toList());
+        return ResponseContent.json(mapper, new ItemsView(items), reservedBytes);
     }
 
     private ItemView view(ItemRead read, boolean isBase64) {

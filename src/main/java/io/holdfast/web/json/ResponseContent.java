@@ -5,6 +5,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StreamUtils;
 import tools.jackson.core.exc.JacksonIOException;
@@ -12,7 +15,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The body of a response, with its length. A small body is encoded once and buffered. A large one is only measured, and
- * encoded again while it is sent, so that it takes no memory beyond the data that it shows.
+ * encoded again while it is sent, so that it takes no memory beyond the data that it shows, unless the request has
+ * reserved memory for it.
  */
 public final class ResponseContent {
 
@@ -36,14 +40,29 @@ public final class ResponseContent {
     }
 
     public static ResponseContent json(JsonMapper mapper, Object value) {
-        return encodedBy(out -> mapper.writeValue(out, value));
+        return json(mapper, value, 0);
+    }
+
+    /** @param reservedBytes the memory that the request has reserved for a buffer that replaces the value */
+    public static ResponseContent json(JsonMapper mapper, Object value, long reservedBytes) {
+        return encodedBy(out -> mapper.writeValue(out, value), Math.max(BUFFERED_BYTES_MAX, reservedBytes));
     }
 
     public static ResponseContent encodedBy(Encoder encoder) {
-        var measured = new Measurement();
+        return encodedBy(encoder, BUFFERED_BYTES_MAX);
+    }
+
+    private static ResponseContent encodedBy(Encoder encoder, long bufferedBytesMax) {
+        var measured = new Measurement(bufferedBytesMax);
         encode(encoder, measured);
-        var buffer = measured.buffer;
-        return new ResponseContent(buffer == null ? encoder : buffer::writeTo, measured.length);
+        var chunks = measured.chunks;
+        return new ResponseContent(chunks == null ? encoder : out -> write(chunks, out), measured.length);
+    }
+
+    private static void write(List<byte[]> chunks, OutputStream out) throws IOException {
+        for (var chunk : chunks) {
+            out.write(chunk);
+        }
     }
 
     private static void encode(Encoder encoder, OutputStream memory) {
@@ -73,11 +92,16 @@ public final class ResponseContent {
         }
     }
 
-    /** Counts bytes, and keeps them as long as they are few. */
+    /** Counts bytes, and keeps them up to a limit. Unlike a growing array, the chunks have no unused capacity. */
     private static final class Measurement extends OutputStream {
 
-        private @Nullable ByteArrayOutputStream buffer = new ByteArrayOutputStream();
+        private final long bufferedBytesMax;
+        private @Nullable List<byte[]> chunks = new ArrayList<>();
         private long length;
+
+        private Measurement(long bufferedBytesMax) {
+            this.bufferedBytesMax = bufferedBytesMax;
+        }
 
         @Override
         public void write(int octet) {
@@ -87,10 +111,10 @@ public final class ResponseContent {
         @Override
         public void write(byte[] bytes, int offset, int count) {
             length += count;
-            if (buffer == null || length > BUFFERED_BYTES_MAX) {
-                buffer = null;
+            if (chunks == null || length > bufferedBytesMax) {
+                chunks = null;
             } else {
-                buffer.write(bytes, offset, count);
+                chunks.add(Arrays.copyOfRange(bytes, offset, offset + count));
             }
         }
     }

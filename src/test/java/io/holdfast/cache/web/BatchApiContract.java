@@ -235,6 +235,18 @@ abstract class BatchApiContract {
         assertThat(source.hits(http.get(cache + "/stats").json())).isBetween(5, 16);
     }
 
+    /** Escapes make the second response larger than the memory that is reserved for it. */
+    @ParameterizedTest
+    @ValueSource(ints = {'x', 1})
+    void largeResponseHasTheWholeValue(int character) {
+        var value = Character.toString(character).repeat(100_000);
+        http.send(http.request(cache + "/entries/a").PUT(BodyPublishers.ofString(value)));
+
+        var read = http.post(cache + "/entries/batch-get", "{\"keys\": [\"a\"]}");
+
+        assertThat(read.json().at("/items/0/value").asString()).isEqualTo(value);
+    }
+
     @Test
     void incrementHonoursPreconditions() {
         var path = cache + "/entries/hits/increment";

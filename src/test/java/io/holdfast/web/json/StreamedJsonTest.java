@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -55,6 +56,9 @@ class StreamedJsonTest {
 
     record Message(
             @JsonDeserialize(using = OpaqueJson.class) JsonNode body) {}
+
+    /** Shows whether it was encoded before or after its text was replaced. */
+    record Changing(AtomicReference<String> text) {}
 
     private final Random random = new Random(1);
 
@@ -127,5 +131,21 @@ class StreamedJsonTest {
             assertThat(response.getContentAsByteArray()).isEqualTo(json);
             assertThat(response.getContentLength()).isEqualTo(json.length);
         }
+    }
+
+    @Test
+    void largeResponseIsBufferedOnlyWithinItsReservation() {
+        var before = "a".repeat(100_000);
+        var after = "b".repeat(100_000);
+        var value = new Changing(new AtomicReference<>(before));
+        var expected = MAPPER.writeValueAsBytes(value);
+
+        var buffered = ResponseContent.json(MAPPER, value, expected.length);
+        var measured = ResponseContent.json(MAPPER, value, expected.length - 1);
+        value.text().set(after);
+
+        assertThat(buffered.toBytes()).isEqualTo(expected);
+        assertThat(measured.toBytes()).isEqualTo(MAPPER.writeValueAsBytes(value));
+        assertThat(List.of(buffered.length(), measured.length())).containsOnly((long) expected.length);
     }
 }
