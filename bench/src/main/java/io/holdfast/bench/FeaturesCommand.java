@@ -37,13 +37,13 @@ final class FeaturesCommand implements Callable<Integer> {
             names = "--burn-in",
             paramLabel = "TIME",
             description = "How long the rows run through Java at first. Default: ${DEFAULT-VALUE}")
-    Duration burnIn = Duration.ofSeconds(30);
+    Duration burnIn = Duration.ofMinutes(3);
 
     @Option(
             names = "--measure",
             paramLabel = "TIME",
             description = "The length of a round, and half that of the warm-up. Default: ${DEFAULT-VALUE}")
-    Duration measure = Duration.ofMillis(60);
+    Duration measure = Duration.ofMillis(100);
 
     @Option(names = "--rounds", paramLabel = "N", description = "The rounds of each cell. Default: ${DEFAULT-VALUE}")
     int rounds = 3;
